@@ -11,6 +11,7 @@
 @param String text
 @param String since
 @param String until
+@param String problem
 @param MessageSearch.Result result
 @param List<MessageView> expanded
 @param List<BlockedGroup> groups
@@ -23,6 +24,9 @@
     <label>Until (UTC) <input type="datetime-local" name="until" value="${until}"></label>
     <button>Search</button>
   </form>
+  @if(!problem.isEmpty())
+    <p class="problem" role="alert">${problem}</p>
+  @endif
   @if(result.limitation().isPresent())
     <p class="more">${result.limitation().get()} A longer period searches further back, and takes more time.</p>
   @endif
@@ -64,7 +68,7 @@
       </tbody>
     </table>
     @if(result.hasMore())<p class="more">More messages match. Enter a time under "Until" to see older ones.</p>@endif
-  @elseif(!text.isEmpty() && groups.isEmpty() && result.isEmpty())
+  @elseif(!text.isEmpty() && problem.isEmpty() && groups.isEmpty() && result.isEmpty())
     <p class="empty">No message was found. It may still be in the broker, or retention has deleted it.</p>
   @endif
   @if(!groups.isEmpty())

@@ -10,10 +10,12 @@
 @import java.util.Optional
 @param PageLayout layout
 @param GroupQuery query
-@param List<BlockedGroup> groups
-@param boolean isCut
-@param Optional<Instant> searched
-@template.layout(layout = layout, isLive = true, content = @`
+@param List<BlockedGroup> groups = List.of()
+@param boolean isCut = false
+@param boolean omitsLongerErrors = false
+@param Optional<Instant> searched = Optional.empty()
+@param String problem = ""
+@template.layout(layout = layout, isLive = problem.isEmpty(), content = @`
   <h1>Groups</h1>
   <form class="filters" action="groups">
     <label>Name begins with <input type="search" name="name" value="${query.name()}" autocomplete="off" spellcheck="false"></label>
@@ -38,7 +40,12 @@
     <button>Filter</button>
     @if(!query.isEmpty())<a href="groups">Clear</a>@endif
   </form>
-  @if(groups.isEmpty() && searched.isPresent())
+  @if(omitsLongerErrors)
+    <p class="elsewhere" role="note">Only groups with exactly this error are shown and redriven, not those with a longer one. To find those too, shorten the text, or see <a href="failures">all errors</a>.</p>
+  @endif
+  @if(!problem.isEmpty())
+    <p class="problem" role="alert">${problem}</p>
+  @elseif(groups.isEmpty() && searched.isPresent())
     <%-- No group has matched so far, so the search continues automatically. --%>
     <p class="empty" role="status">No group matches that stopped before ${Text.time(searched.get())} UTC. <a href="${query.after(searched.get())}" hx-get="${query.after(searched.get())}" hx-trigger="load, click" hx-target="#live" hx-select="#live" hx-swap="outerHTML" hx-replace-url="true">Search the later ones</a></p>
   @elseif(groups.isEmpty())

@@ -62,7 +62,7 @@
 <p class="banner lost" id="lost" role="alert" hidden></p>
 <main id="content" tabindex="-1">
   @if(layout.user().confirmation().isPresent())
-    <p class="done" role="status">${layout.error(layout.user().confirmation().get())}</p>
+    <p class="done" id="confirmation" role="status">${layout.error(layout.user().confirmation().get())}</p>
   @elseif(layout.user().refusal().isPresent())
     <p class="problem" role="alert">${layout.error(layout.user().refusal().get())}</p>
   @endif
@@ -77,6 +77,7 @@
     ${content}
   </div>
 </main>
+<p class="notice" id="frozen" role="status" hidden></p>
 <footer>
   <span id="clock">@if(layout.now().isAfter(Instant.EPOCH))${Text.time(layout.now())} UTC@endif</span>
   <span id="version">Lanekeeper ${ProcessInfo.version()}</span>

@@ -86,7 +86,6 @@ class ConsoleChangesIT {
   void headOfAParkedGroupIsFoundAndCorrected() {
     tab.signIn(TOKEN);
     page.navigate(shop.url());
-    page.getByText("the amount is not a number").click();
     page.getByText("order-200").click();
     page.getByText("Correct the first message").click();
     assertThat(page.locator("pre.error")).containsText(StuckShop.MARKUP);

@@ -133,7 +133,7 @@ final class ConsoleCommand extends ConsumerGroupCommand {
               ErrorCategory.CONFIGURATION,
               "no worker of consumer group "
                   + consumerGroup
-                  + " takes requests. Start or resume one, or start the console with --group and the handler options");
+                  + " takes requests. Start one, or start the console with --group and the handler options");
         });
   }
 

@@ -41,11 +41,12 @@ final class BackgroundRequests implements AutoCloseable {
   /**
    * Submits a request, and returns a future for the result of the request's last item.
    *
-   * @throws NotPossibleException if neither a worker nor the console can execute it
+   * @throws NotPossibleException if the workers are paused, or neither they nor the console can
+   *     execute it
    */
   Future<Optional<ItemResult>> submit(Request request, List<RequestItem> items) {
     try {
-      RequestClient.Submission submission = client.submit(request, items);
+      RequestClient.Submission submission = client.submitUnlessPaused(request, items);
       return executor.submit(() -> awaitLastResult(request, submission));
     } catch (ProgramException refusal) {
       throw new NotPossibleException(String.valueOf(refusal.getMessage()));

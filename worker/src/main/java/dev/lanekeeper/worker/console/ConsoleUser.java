@@ -27,7 +27,10 @@ public record ConsoleUser(
 
   /** Returns the confirmation text if the last submitted form succeeded. */
   public Optional<String> confirmation() {
-    return formResult.filter(FormResult::isDone).map(FormResult::text);
+    return formResult
+        .filter(FormResult::isDone)
+        .map(FormResult::text)
+        .filter(text -> !text.isEmpty());
   }
 
   /** Returns the error message if the last submitted form was refused. */

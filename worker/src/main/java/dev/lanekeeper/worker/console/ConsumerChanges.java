@@ -1,7 +1,9 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.core.store.consumer.ConsumerPause;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -26,10 +28,13 @@ final class ConsumerChanges {
 
   private String pause(Form form) {
     Optional<Duration> length = form.duration("for");
+    NotPossibleException.unless(
+        length.map(ConsumerPause::isValidLength).orElse(true),
+        "\"" + form.text("for").strip() + "\" is not possible: " + ConsumerPause.LENGTH_RULE + ".");
     Optional<Instant> until =
         length.map(jdbi.withHandle(handle -> Dialect.of(handle).now(handle))::plus);
-    consumer.pause(consumerGroup, form.operatorWithReason(), until);
-    return "All workers pause. They finish the messages that they are processing.";
+    consumer.pauseIfRunning(consumerGroup, form.operatorWithReason(), until);
+    return ""; // The banner confirms the pause, and disappears with it.
   }
 
   private String resume(Form form) {

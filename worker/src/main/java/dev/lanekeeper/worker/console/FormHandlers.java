@@ -24,7 +24,7 @@ final class FormHandlers {
     /**
      * Makes the change that a submitted form requests.
      *
-     * @return a description for the operator
+     * @return a description for the operator; empty if the page needs none
      * @throws NotPossibleException if the change is refused; the form shows the message
      */
     String apply(Form form);
@@ -78,11 +78,7 @@ final class FormHandlers {
     } catch (NotPossibleException refusal) {
       userSessions.storeFormResult(
           request,
-          new FormResult(
-              Links.currentPage(request),
-              false,
-              Text.capitalize(refusal.getMessage()),
-              form.all()));
+          new FormResult(Links.currentPage(request), false, refusal.getMessage(), form.all()));
       redirectBack(request);
     }
   }

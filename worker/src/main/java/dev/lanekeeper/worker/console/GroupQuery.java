@@ -30,6 +30,9 @@ public record GroupQuery(
     String age,
     String after,
     boolean showsMore) {
+  /** Keeps the time that a search computes within the timestamps of every database. */
+  private static final int MAX_AGE_DAYS = 36_500;
+
   private static final Set<GroupState> BLOCKED =
       EnumSet.of(GroupState.WAITING, GroupState.PARKED, GroupState.PAUSED);
 
@@ -113,11 +116,17 @@ public record GroupQuery(
   }
 
   static Duration duration(String age) {
+    Duration duration;
     try {
-      return new DurationConverter().convert(age);
+      duration = new DurationConverter().convert(age);
     } catch (RuntimeException noDuration) {
       throw new BadRequestResponse("\"" + age + "\" is not a duration; write 30s, 10m or 2h");
     }
+    if (duration.toDays() > MAX_AGE_DAYS) {
+      throw new BadRequestResponse(
+          "\"" + age + "\" is too long; write " + MAX_AGE_DAYS + "d at most");
+    }
+    return duration;
   }
 
   private static Optional<String> nonEmpty(String text) {

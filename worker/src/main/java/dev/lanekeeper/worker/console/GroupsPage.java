@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.engine.internal.operate.BlockedGroups;
 import dev.lanekeeper.engine.internal.store.BlockedSearch;
 import dev.lanekeeper.engine.internal.store.WaitingPeriods;
+import io.javalin.http.BadRequestResponse;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +34,20 @@ final class GroupsPage {
 
   void show(Context request) {
     GroupQuery query = GroupQuery.of(request::queryParam);
+    PageLayout layout = pages.layout(request, "Groups", PageLayout.Section.GROUPS);
+    Map<String, Object> values;
+    try {
+      values = search(query);
+    } catch (BadRequestResponse invalid) {
+      request.status(invalid.getStatus());
+      values = Map.of("query", query, "problem", String.valueOf(invalid.getMessage()));
+    }
+    pages.show(request, "groups", layout, values);
+  }
+
+  private Map<String, Object> search(GroupQuery query) {
     BlockedSearch.Filter filter = query.filter();
     int limit = query.showsMore() ? MAX_ROWS : DEFAULT_ROWS;
-    PageLayout layout = pages.layout(request, "Groups", PageLayout.Section.GROUPS);
     Optional<WaitingPeriods.Period> period =
         query.isSearchedByPeriod()
             ? Optional.of(
@@ -44,21 +55,19 @@ final class GroupsPage {
                     periods.next(
                         handle, pages.consumerGroup(), query.startTime(), GROUPS_PER_PERIOD)))
             : Optional.empty();
-    List<BlockedGroup> found =
+    BlockedGroups.Matches found =
         blocked.find(
             pages.consumerGroup(), period.map(filter::in).orElse(filter), limit + 1, causes);
-    pages.show(
-        request,
+    return Map.of(
+        "query",
+        query,
         "groups",
-        layout,
-        Map.of(
-            "query",
-            query,
-            "groups",
-            found.stream().limit(limit).toList(),
-            "isCut",
-            found.size() > limit,
-            "searched",
-            period.flatMap(WaitingPeriods.Period::until)));
+        found.groups().stream().limit(limit).toList(),
+        "isCut",
+        found.groups().size() > limit,
+        "omitsLongerErrors",
+        found.omitsLongerErrors(),
+        "searched",
+        period.flatMap(WaitingPeriods.Period::until));
   }
 }

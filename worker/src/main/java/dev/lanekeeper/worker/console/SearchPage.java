@@ -37,11 +37,20 @@ final class SearchPage {
     Optional<String> text = parameter(request, "q");
     Optional<String> since = parameter(request, "since");
     Optional<String> until = parameter(request, "until");
+    Optional<MessageSearch.Criteria> criteria = Optional.empty();
+    String problem = "";
+    try {
+      criteria =
+          text.map(id ->
+              new MessageSearch.Criteria(
+                  id, since.map(GroupQuery::duration), until.map(SearchPage::time), MAX_MESSAGES));
+    } catch (BadRequestResponse invalid) {
+      request.status(invalid.getStatus());
+      problem = String.valueOf(invalid.getMessage());
+    }
     MessageSearch.Result result =
-        text.map(id ->
-                new MessageSearch.Criteria(
-                    id, since.map(GroupQuery::duration), until.map(SearchPage::time), MAX_MESSAGES))
-            .map(criteria -> search.find(consumerGroups, criteria))
+        criteria
+            .map(valid -> search.find(consumerGroups, valid))
             .orElseGet(
                 () -> new MessageSearch.Result(List.of(), List.of(), false, Optional.empty()));
     List<BlockedGroup> named =
@@ -57,6 +66,8 @@ final class SearchPage {
             since.orElse(""),
             "until",
             until.orElse(""),
+            "problem",
+            problem,
             "result",
             result,
             "expanded",
@@ -70,7 +81,7 @@ final class SearchPage {
   private List<BlockedGroup> groupsStartingWith(String prefix, List<String> consumerGroups) {
     BlockedSearch.Filter filter = GroupQuery.of(Map.of("name", prefix)::get).filter();
     return consumerGroups.stream()
-        .flatMap(name -> groups.find(name, filter, MAX_GROUPS + 1, List::of).stream())
+        .flatMap(name -> groups.find(name, filter, MAX_GROUPS + 1, List::of).groups().stream())
         .sorted(Comparator.comparing(group -> group.key().name()))
         .toList();
   }

@@ -103,9 +103,4 @@ public final class Text {
   public static String humanize(String label) {
     return label.replace('-', ' ').replace('_', ' ');
   }
-
-  /** Capitalizes the first letter. */
-  static String capitalize(String text) {
-    return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
-  }
 }

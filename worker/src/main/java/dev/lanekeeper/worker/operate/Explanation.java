@@ -19,11 +19,17 @@ import dev.lanekeeper.worker.store.HeldSummary;
 import dev.lanekeeper.worker.store.ReportQueries;
 import dev.lanekeeper.worker.store.StoredErrors;
 import java.net.HttpURLConnection;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Explains why a group is blocked, and suggests actions that fix it. */
 public final class Explanation {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
 
   private static final String FIRST_SEQUENCE_ADVICE =
       "If the numbers of your groups do not begin at 1, restart the workers with --first-sequence"
@@ -62,9 +68,10 @@ public final class Explanation {
       case PAUSED -> paused();
       case ENDED ->
           new Advice(
-                  "The last message of its sequence, "
-                      + group.lastSequence()
-                      + ", was applied. Later messages are refused and become dead letters.")
+                  (group.lastSequence() > 0
+                          ? "The last message of its sequence, " + group.lastSequence() + ","
+                          : "Its last message")
+                      + " was applied. Later messages are refused and become dead letters.")
               .option("To accept messages again:", suggest(Kind.REOPEN))
               .option(
                   "Or, if its numbers have started again, to apply the refused messages:",
@@ -75,9 +82,10 @@ public final class Explanation {
 
   private Advice open() {
     String position =
-        "its last settled sequence is "
-            + group.lastSequence()
-            + ", and the next message is processed when it arrives.";
+        (group.lastSequence() > 0
+                ? "its last settled sequence is " + group.lastSequence() + ", and "
+                : "")
+            + "the next message is processed when it arrives.";
     return new Advice(
         detail.unsent().isEmpty()
             ? "It is not blocked: "
@@ -166,7 +174,7 @@ public final class Explanation {
         new Advice(
                 group.changedBy()
                     + " paused it at "
-                    + group.changedAt()
+                    + TIME.format(group.changedAt())
                     + pauseReason()
                     + ". "
                     + heldMessages()

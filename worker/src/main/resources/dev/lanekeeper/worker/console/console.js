@@ -4,18 +4,33 @@
   'use strict';
   const one = (selector) => document.querySelector(selector);
 
+  const isEdited = (field) => (field.matches('select')
+    ? field.selectedIndex !== Math.max(0, [...field.options].findIndex((it) => it.defaultSelected))
+    : field.value !== field.defaultValue);
+  const FIELDS = 'input:not([type=checkbox], [type=radio]), select, textarea';
+
   // A refresh must not disturb an operator who is reading, selecting or typing.
-  const isBusy = () => {
-    const live = one('#live');
+  const isBusy = (live) => {
     const focused = document.activeElement;
-    return document.hidden
-      || !live
-      || !live.dataset.live
-      || one('dialog[open]')
+    return Boolean(one('dialog[open]')
       || live.querySelector('input:checked, details[open]')
-      || (live.contains(focused) && focused.matches('input, select, textarea, button'))
-      || !document.getSelection().isCollapsed;
+      || [...live.querySelectorAll(FIELDS)].some(isEdited)
+      || (live.contains(focused) && focused.matches(`${FIELDS}, button`))
+      || !document.getSelection().isCollapsed);
   };
+
+  const showFrozen = (isFrozen) => {
+    const notice = one('#frozen');
+    notice.textContent = 'This page does not refresh while you select or edit something.'
+      + ` It shows the state of ${one('#clock').textContent}.`;
+    notice.hidden = !isFrozen;
+  };
+  document.addEventListener('input', () => {
+    const live = one('#live[data-live]');
+    if (live) {
+      showFrozen(isBusy(live));
+    }
+  });
 
   const REFRESH_SECONDS = 5;
   const TIMEOUT_MILLIS = 20000;
@@ -54,17 +69,48 @@
     one('#headline')?.replaceChildren(headline);
   };
 
-  // These parts are also updated while the operator is busy with the content.
-  const showState = (response) => {
+  // The banner and the headline are also updated while the operator is busy with the content. The
+  // clock is not, because it shows the content's age.
+  const showState = (response, hasNewContent) => {
     one('#lost').hidden = true;
     const version = (part) => part.dataset.version ?? part.innerHTML;
-    for (const selector of ['#banner', '#headline', '#clock']) {
+    for (const selector of ['#banner', '#headline', ...(hasNewContent ? ['#clock'] : [])]) {
       const [old, fresh] = [one(selector), response.querySelector(selector)];
       if (old && fresh && version(old) !== version(fresh)) {
         old.replaceWith(fresh);
         htmx.process(fresh);
+        if (selector === '#banner') {
+          one('#confirmation')?.remove(); // It can contradict a pause that has begun or ended since.
+        }
       }
     }
+  };
+
+  // An error page must not replace a form, whose input would be lost.
+  const keepFailedForm = (event, response) => {
+    const {xhr, requestConfig: {elt: form}} = event.detail;
+    if (!form.matches('main form[method=post], #banner form')) {
+      return;
+    }
+    const isConsolePage = response.querySelector('#content') !== null;
+    if (isConsolePage && (xhr.status < 400 || xhr.responseURL !== form.action)) {
+      return;
+    }
+    event.detail.shouldSwap = false;
+    const problem = document.createElement('p');
+    problem.className = 'problem';
+    problem.setAttribute('role', 'alert');
+    problem.textContent = isConsolePage
+      ? `${response.querySelector('h1').textContent}. ${response.querySelector('main p').textContent}`
+      : `A proxy has answered instead of the console, with status ${xhr.status}.`;
+    const signIn = response.querySelector('a[href=sign-in]');
+    if (signIn) {
+      signIn.target = '_blank';
+      problem.append(' ', signIn, ' in a new tab, and then send this form again.');
+    }
+    form.querySelector('.problem')?.remove();
+    form.prepend(problem);
+    problem.scrollIntoView({block: 'nearest'});
   };
 
   document.addEventListener('htmx:configRequest', (event) => {
@@ -75,20 +121,25 @@
   document.addEventListener('htmx:timeout', () => showFailure('The state is unknown'));
   document.addEventListener('htmx:sendError', () => showFailure('The console does not answer'));
   document.addEventListener('htmx:beforeSwap', (event) => {
-    if (!isRefresh(event)) {
-      return;
-    }
     const {xhr, target} = event.detail;
     const response = new DOMParser().parseFromString(xhr.responseText, 'text/html');
+    if (!isRefresh(event)) {
+      keepFailedForm(event, response);
+      return;
+    }
     const failed = xhr.status >= 400;
     // The operator may have opened a form, or another page, since the request.
     const isSamePage = document.contains(target);
-    event.detail.shouldSwap = isSamePage && !failed && !isBusy() && response.querySelector('#live') !== null;
+    const isFresh = isSamePage && !failed && !document.hidden && Boolean(target.dataset.live)
+      && response.querySelector('#live') !== null;
+    const isFrozen = isFresh && isBusy(target);
+    event.detail.shouldSwap = isFresh && !isFrozen;
     current = place();
     if (isSamePage && failed) {
       showFailure(response.querySelector('main.alone h1')?.textContent ?? 'The console does not answer');
     } else if (isSamePage) {
-      showState(response);
+      showState(response, event.detail.shouldSwap);
+      showFrozen(isFrozen);
     }
   });
   document.addEventListener('htmx:afterSwap', () => mark(current));

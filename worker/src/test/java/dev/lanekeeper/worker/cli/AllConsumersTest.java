@@ -55,6 +55,28 @@ class AllConsumersTest {
   }
 
   @Test
+  void pauseRefusesAnImpossibleLength() {
+    assertThat(CommandRun.onDatabase(fixture, "pause", "--for=0s", "--reason=x").err())
+        .contains("--for 0 s");
+    assertThat(CommandRun.onDatabase(fixture, "pause", "--for=99999999999d", "--reason=x").err())
+        .contains("--for 99999999999 d");
+    assertThat(fixture.query("select author from consumer_pause")).isEmpty();
+
+    assertThat(CommandRun.onDatabase(fixture, "pause", "--for=36500d", "--reason=x").exitCode())
+        .isZero();
+  }
+
+  @Test
+  void resumedParkedGroupNeedsARedrive() {
+    CommandRun.onDatabase(fixture, "groups", "pause", "A", "--group=tests", "--reason=x");
+
+    assertThat(CommandRun.onDatabase(fixture, "groups", "resume", "A", "--group=tests").out())
+        .contains("needs a redrive");
+    assertThat(fixture.query("select reason from message_group where state = 'parked'"))
+        .containsExactly("attempts");
+  }
+
+  @Test
   void unknownConsumerGroupCausesAWarning() {
     String warning =
         "does not know the consumer group TYPO; choose one with --group: billing, tests";

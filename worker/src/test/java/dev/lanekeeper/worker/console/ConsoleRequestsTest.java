@@ -68,7 +68,7 @@ class ConsoleRequestsTest {
       client.signIn(TOKEN);
       client.send("redrive-group", Map.of("topic", "test", "name", "order-101"));
 
-      assertThat(client.get("groups")).contains("Start a worker");
+      assertThat(client.get("groups")).contains("start a worker");
       assertThat(fixture.effects("order-101")).isEmpty();
     }
   }

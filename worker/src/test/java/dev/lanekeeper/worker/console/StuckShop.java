@@ -111,7 +111,7 @@ final class StuckShop implements AutoCloseable {
         });
   }
 
-  private void reject(String group, String error) {
+  void reject(String group, String error) {
     fixture.handlerDoes((_, _) -> {
       throw new RejectedMessageException(error);
     });

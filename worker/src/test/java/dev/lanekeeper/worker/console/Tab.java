@@ -47,6 +47,17 @@ final class Tab implements AutoCloseable {
     assertThat(response.status()).isEqualTo(303);
   }
 
+  /** Starts the page's own refresh without waiting for its timer, and waits until it has ended. */
+  void refresh() {
+    page.evaluate(
+        """
+        () => new Promise((done) => {
+          document.addEventListener('htmx:beforeSwap', () => setTimeout(done), {once: true});
+          document.dispatchEvent(new Event('visibilitychange'));
+        })
+        """);
+  }
+
   Page page() {
     return page;
   }

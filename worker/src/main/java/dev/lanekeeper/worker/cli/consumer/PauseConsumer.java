@@ -2,6 +2,8 @@ package dev.lanekeeper.worker.cli.consumer;
 
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.output.DurationText;
+import dev.lanekeeper.core.store.consumer.ConsumerPause;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.engine.internal.operate.Operator;
@@ -77,6 +79,11 @@ public final class PauseConsumer extends ProgramCommand {
     Optional<Instant> from(ZonedDateTime now) {
       if (until != null) {
         return Optional.of(until.after(now));
+      }
+      if (length != null && !ConsumerPause.isValidLength(length)) {
+        throw new ProgramException(
+            ErrorCategory.USAGE,
+            "--for " + DurationText.of(length) + ": " + ConsumerPause.LENGTH_RULE);
       }
       return Optional.ofNullable(length).map(now.toInstant()::plus);
     }

@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.store.consumer;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.jdbi.v3.core.mapper.reflect.ColumnName;
@@ -20,6 +21,17 @@ public record ConsumerPause(
 
   /** Precedes the anchor of a runbook in the reason of such a pause. A stored format. */
   public static final String SEE_RUNBOOK = "; see ops/README.md#";
+
+  /** The longest timed pause. Its end is far within the timestamps of every database. */
+  private static final Duration MAX_LENGTH = Duration.ofDays(36_500);
+
+  /** Tells an operator what {@link #isValidLength} accepts. */
+  public static final String LENGTH_RULE =
+      "a pause lasts more than 0s, and " + MAX_LENGTH.toDays() + "d at most";
+
+  public static boolean isValidLength(Duration length) {
+    return length.isPositive() && length.compareTo(MAX_LENGTH) <= 0;
+  }
 
   /**
    * Returns whether workers have paused by themselves. Their reasons name a runbook, which tells

@@ -34,6 +34,8 @@ public final class ConsumerPauses {
        where consumer_group = :consumer_group
       """;
 
+  private static final String DELETE_EXPIRED = DELETE + " and paused_until <= current_timestamp";
+
   /** Returns the pause of a consumer group, if there is one. */
   public Optional<ConsumerPause> current(Handle handle, String consumerGroup) {
     Query query = handle.createQuery(CURRENT).bind("consumer_group", consumerGroup);
@@ -44,6 +46,13 @@ public final class ConsumerPauses {
   public void begin(
       Handle handle, String consumerGroup, String author, String reason, Optional<Instant> until) {
     end(handle, consumerGroup);
+    beginUnlessPaused(handle, consumerGroup, author, reason, until);
+  }
+
+  /** Pauses a consumer group. Fails with a duplicate key if it is already paused. */
+  public void beginUnlessPaused(
+      Handle handle, String consumerGroup, String author, String reason, Optional<Instant> until) {
+    handle.createUpdate(DELETE_EXPIRED).bind("consumer_group", consumerGroup).execute();
     handle
         .createUpdate(INSERT)
         .bind("consumer_group", consumerGroup)

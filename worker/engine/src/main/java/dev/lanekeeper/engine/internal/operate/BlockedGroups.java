@@ -70,8 +70,7 @@ public final class BlockedGroups {
    *
    * @param error the error without ids and numbers, or an empty string
    * @param groups the number of groups
-   * @param oldest the time at which the first group was blocked
-   * @param example the name of that group
+   * @param examples the few groups that were blocked first, oldest first; never empty
    */
   public record Cause(
       String topic,
@@ -79,8 +78,21 @@ public final class BlockedGroups {
       String reason,
       String error,
       int groups,
-      Instant oldest,
-      String example) {
+      List<Example> examples) {
+    private static final int MAX_EXAMPLES = 3;
+
+    /** A group, and the time at which it was blocked. Immutable. */
+    public record Example(GroupKey key, Instant since) {}
+
+    /** Returns the time at which the first group was blocked. */
+    public Instant oldest() {
+      return examples.getFirst().since();
+    }
+
+    /** Returns the name of the group that was blocked first. */
+    public String example() {
+      return examples.getFirst().key().name();
+    }
 
     /**
      * Returns whether this cause stands for one error, rather than for all errors beyond the
@@ -91,9 +103,12 @@ public final class BlockedGroups {
     }
 
     private Cause and(Cause other) {
-      Cause first = other.oldest.isBefore(oldest) ? other : this;
-      return new Cause(
-          topic, state, reason, error, groups + other.groups, first.oldest, first.example);
+      List<Example> first =
+          Stream.concat(examples.stream(), other.examples.stream())
+              .sorted(Comparator.comparing(Example::since))
+              .limit(MAX_EXAMPLES)
+              .toList();
+      return new Cause(topic, state, reason, error, groups + other.groups, first);
     }
 
     private List<Object> key() {
@@ -127,8 +142,7 @@ public final class BlockedGroups {
         group.reason().orElse(""),
         error,
         1,
-        group.changedAt(),
-        group.key().name());
+        List.of(new Cause.Example(group.key(), group.changedAt())));
   }
 
   /**
@@ -206,7 +220,7 @@ public final class BlockedGroups {
    * has a name prefix.
    */
   public List<BlockedGroup> parked(String consumerGroup, BlockedSearch.Filter filter, int limit) {
-    return find(consumerGroup, filter.in(GroupState.PARKED), limit, List::of).stream()
+    return find(consumerGroup, filter.in(GroupState.PARKED), limit, List::of).groups().stream()
         .map(BlockedGroups::withPattern)
         .toList();
   }
@@ -226,13 +240,21 @@ public final class BlockedGroups {
   }
 
   /**
+   * The result of a search. Immutable.
+   *
+   * @param omitsLongerErrors whether the text has matched an error exactly, so that groups whose
+   *     error only contains it are left out. For a time range, these may be outside that range
+   */
+  public record Matches(List<BlockedGroup> groups, boolean omitsLongerErrors) {}
+
+  /**
    * Returns the groups that match a filter, with the first line of their errors.
    *
    * @param allCauses supplies the errors of all groups, including those outside the filter's time
    *     range. A search text that equals one of these errors is matched exactly instead of as a
    *     substring, so that the time range does not change the kind of match
    */
-  public List<BlockedGroup> find(
+  public Matches find(
       String consumerGroup,
       BlockedSearch.Filter filter,
       int limit,
@@ -242,13 +264,15 @@ public final class BlockedGroups {
     jdbi.useTransaction(handle ->
         search.forEach(
             handle, consumerGroup, filter, maxRows, group -> selection.add(redact(group))));
-    if (selection.hasInexactMatch()
-        && filter.period().filter(WaitingPeriods.Period::isPartial).isPresent()) {
+    boolean isPartial = filter.period().filter(WaitingPeriods.Period::isPartial).isPresent();
+    if (selection.hasInexactMatch() && isPartial) {
       allCauses.get().stream()
           .filter(cause -> filter.reason().map(cause.reason()::equals).orElse(true))
           .forEach(selection::addCause);
     }
-    return selection.groups().limit(limit).toList();
+    return new Matches(
+        selection.groups().limit(limit).toList(),
+        selection.hasOmittedMatch() || (isPartial && selection.isExact()));
   }
 
   private void forEachParked(String consumerGroup, Consumer<BlockedGroup> action) {

@@ -1,10 +1,12 @@
 package dev.lanekeeper.engine.internal.operate;
 
+import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.core.restore.Checkpoints;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.consumer.CommitLoss;
 import dev.lanekeeper.core.store.consumer.CommitLosses;
 import dev.lanekeeper.core.store.consumer.ConsumerGroups;
+import dev.lanekeeper.core.store.consumer.ConsumerPause;
 import dev.lanekeeper.core.store.consumer.ConsumerPauses;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
@@ -14,6 +16,7 @@ import dev.lanekeeper.engine.internal.store.UnattendedMessages;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jdbi.v3.core.Jdbi;
 
 /** Pauses and resumes all workers of a consumer group. Thread-safe. */
@@ -37,6 +40,31 @@ public final class ConsumerOperations {
       pauses.begin(handle, consumerGroup, operator.author(), operator.reason(), until);
       actions.record(handle, consumerGroupKey(consumerGroup), Action.PAUSE_CONSUMER, operator, 0);
     });
+  }
+
+  /**
+   * Pauses all workers for an operator who has seen them running.
+   *
+   * @throws NotPossibleException if the consumer group is already paused
+   */
+  public void pauseIfRunning(String consumerGroup, Operator operator, Optional<Instant> until) {
+    BooleanSupplier begin =
+        () ->
+            jdbi.inTransaction(handle -> {
+              pauses.beginUnlessPaused(
+                  handle, consumerGroup, operator.author(), operator.reason(), until);
+              actions.record(
+                  handle, consumerGroupKey(consumerGroup), Action.PAUSE_CONSUMER, operator, 0);
+              return true;
+            });
+    if (!SqlFailures.unlessDuplicate(begin)) {
+      Optional<ConsumerPause> other =
+          jdbi.withHandle(handle -> pauses.current(handle, consumerGroup));
+      throw new NotPossibleException(
+          "The workers are already paused"
+              + other.map(pause -> " by " + pause.author()).orElse("")
+              + ". Nothing was changed.");
+    }
   }
 
   /**

@@ -76,11 +76,22 @@ final class ErrorSelection {
     return candidates.stream().anyMatch(candidate -> !candidate.isExact());
   }
 
+  /** Returns whether the search text equals an error pattern. */
+  boolean isExact() {
+    return text.isPresent() && !scopesWithExactMatch.isEmpty();
+  }
+
+  /** Returns whether a group is not selected although its error contains the search text. */
+  boolean hasOmittedMatch() {
+    return !candidates.stream().allMatch(this::isSelected);
+  }
+
   /** Returns the selected groups, in the order in which they were added. */
   Stream<BlockedGroup> groups() {
-    return candidates.stream()
-        .filter(
-            candidate -> candidate.isExact() || !scopesWithExactMatch.contains(candidate.scope()))
-        .map(Candidate::group);
+    return candidates.stream().filter(this::isSelected).map(Candidate::group);
+  }
+
+  private boolean isSelected(Candidate candidate) {
+    return candidate.isExact() || !scopesWithExactMatch.contains(candidate.scope());
   }
 }

@@ -68,6 +68,20 @@ class ConsumerOperationsTest {
   }
 
   @Test
+  void pauseOfRunningWorkersReplacesOnlyAnExpiredPause() {
+    Instant now = Instant.now();
+    operations.pause(
+        GROUP, new Operator("eve", "over"), Optional.of(now.minus(Duration.ofDays(1))));
+    operations.pauseIfRunning(GROUP, ADA, Optional.empty());
+
+    assertThatThrownBy(() ->
+            operations.pauseIfRunning(
+                GROUP, new Operator("bob", "late"), Optional.of(now.plus(Duration.ofHours(1)))))
+        .hasMessageContaining("already paused by ada");
+    assertThat(operations.status(GROUP).pause().orElseThrow().until()).isEmpty();
+  }
+
+  @Test
   void timedPauseExpires() {
     Instant later = Instant.now().plus(Duration.ofHours(1));
     operations.pause(GROUP, ADA, Optional.of(later));

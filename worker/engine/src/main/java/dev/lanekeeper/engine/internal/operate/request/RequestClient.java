@@ -7,6 +7,7 @@ import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -99,10 +100,25 @@ public final class RequestClient implements AutoCloseable {
    * @throws ProgramException if neither a worker nor this process can execute it; nothing is stored
    */
   public Submission submit(Request request, List<RequestItem> items) {
-    Optional<RequestActions> local =
-        prefersLocal || !canWorkersTakeRequests()
-            ? Optional.of(localActions.get())
-            : Optional.empty();
+    return store(request, items, prefersLocal || !canWorkersTakeRequests());
+  }
+
+  /**
+   * Stores a request like {@link #submit}, but never runs the handler in place of paused workers.
+   *
+   * @throws NotPossibleException if the consumer group is paused; nothing is stored
+   */
+  public Submission submitUnlessPaused(Request request, List<RequestItem> items) {
+    ConsumerStatus status = status();
+    if (status.pause().isPresent()) {
+      throw new NotPossibleException(
+          "All workers are paused by " + status.pause().get().author() + ". Resume them first.");
+    }
+    return store(request, items, prefersLocal || !hasLiveWorker(status));
+  }
+
+  private Submission store(Request request, List<RequestItem> items, boolean runsHere) {
+    Optional<RequestActions> local = runsHere ? Optional.of(localActions.get()) : Optional.empty();
     database.jdbi().useTransaction(rows::deleteExpired);
     database
         .jdbi()
@@ -126,7 +142,11 @@ public final class RequestClient implements AutoCloseable {
   /** Returns whether the consumer group has a live worker, and is not paused. */
   public boolean canWorkersTakeRequests() {
     ConsumerStatus status = status();
-    return status.pause().isEmpty() && status.workers().stream().anyMatch(WorkerRow::isAlive);
+    return status.pause().isEmpty() && hasLiveWorker(status);
+  }
+
+  private static boolean hasLiveWorker(ConsumerStatus status) {
+    return status.workers().stream().anyMatch(WorkerRow::isAlive);
   }
 
   private ConsumerStatus status() {
@@ -214,8 +234,7 @@ public final class RequestClient implements AutoCloseable {
       } else if (waited.compareTo(CLAIM_TIMEOUT) > 0 && !lacksHandler) {
         ConsumerStatus status = status();
         boolean isNew = progress.state() == RequestProgress.State.NEW;
-        if (status.pause().isEmpty()
-            && (isNew || status.workers().stream().noneMatch(WorkerRow::isAlive))) {
+        if (status.pause().isEmpty() && (isNew || !hasLiveWorker(status))) {
           takeOver(isNew);
         }
       }
