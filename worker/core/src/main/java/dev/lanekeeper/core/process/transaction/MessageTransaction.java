@@ -118,6 +118,8 @@ public final class MessageTransaction {
       Wrappers.discard(connection);
     } catch (SQLException | RuntimeException failure) {
       log.debug("an aborted connection did not close cleanly", failure);
+    } finally {
+      runRollbackActions(); // The handler may never return.
     }
   }
 

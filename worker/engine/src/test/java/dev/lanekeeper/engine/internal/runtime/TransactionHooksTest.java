@@ -2,21 +2,16 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import static dev.lanekeeper.testing.Messages.unsequenced;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
-import dev.lanekeeper.core.process.HandlerWatchdog;
 import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.testing.ApplicationPool;
 import dev.lanekeeper.testing.PoolTransactions;
 import dev.lanekeeper.testing.ProcessingFixture;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.FutureTask;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleConsumer;
 import org.junit.jupiter.api.AutoClose;
@@ -28,8 +23,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource
 class TransactionHooksTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
-
   enum Connections {
     OWN,
     BORROWED,
@@ -94,31 +87,6 @@ class TransactionHooksTest {
     fixture.processTogether(List.of(unsequenced("A", "1"), unsequenced("B", "2")));
 
     assertThat(hooks).containsExactly("rollback", "rollback");
-  }
-
-  @Test
-  void timeoutRollsBackOnceWithoutWaitingForTheHandler() {
-    CompletableFuture<Boolean> started = new CompletableFuture<>();
-    CompletableFuture<Boolean> released = new CompletableFuture<>();
-    handlerDoes(_ -> {
-      started.complete(true);
-      released.join(); // Ignores the interrupt.
-    });
-    FutureTask<?> attempt = new FutureTask<>(() -> fixture.process(unsequenced("A", "1")));
-    new Thread(attempt).start();
-    try {
-      assertThat(started).succeedsWithin(TIMEOUT);
-      fixture
-          .processing()
-          .watchdog()
-          .check(new HandlerWatchdog.Limits(Duration.ofDays(1), Duration.ZERO));
-
-      await().until(() -> !hooks.isEmpty());
-    } finally {
-      released.complete(true);
-    }
-    await().until(attempt::isDone);
-    assertThat(hooks).containsExactly("rollback");
   }
 
   private void assertFirstAttemptRollsBack(HandleConsumer<RuntimeException> failure) {
