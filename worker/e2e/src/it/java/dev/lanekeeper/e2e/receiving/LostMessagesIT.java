@@ -152,6 +152,12 @@ class LostMessagesIT {
     cases.forEach(Case::awaitApplied);
 
     for (Case each : cases) {
+      // Only a message below the checkpoint tells a new topic from a crash.
+      await()
+          .atMost(TIMEOUT)
+          .untilAsserted(() ->
+              assertThat(each.database.query("select next_offset from queue_checkpoint"))
+                  .containsExactly("10"));
       broker.deleteTopic(each.name);
       broker.createTopic(each.name, 1);
     }
