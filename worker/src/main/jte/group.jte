@@ -71,7 +71,7 @@
           <tr>
             <td data-label="Sequence" class="right">${held.sequence().map(String::valueOf).orElse("–")}</td>
             <td data-label="ID" class="name"><a href="${Links.message(held.dedupKey())}">${Text.id(held.dedupKey())}</a></td>
-            <td data-label="Why">${held.status().equals("held") ? Text.reason(held.reason()) : held.status().equals("dead") ? "dead letter" : "replaced"}</td>
+            <td data-label="Why">${switch (held.status()) { case "held" -> Text.reason(held.reason()); case "dead" -> "dead letter"; case "discarded" -> "discarded"; default -> "replaced"; }}</td>
             <td data-label="Attempts" class="right">${held.attempts()}</td>
             <td data-label="Held for">${layout.age(held.heldAt())}</td>
             <td data-label="Error" class="error">${layout.brief(held.lastError())}</td>
@@ -97,7 +97,7 @@
             @elseif(!entry.detail().isEmpty())<small>${layout.brief(Optional.of(entry.detail()))}</small>@endif</div></li>
       @endfor
     </ol>
-    @if(!history.isComplete())<p class="more">The last ${history.entries().size()} events are shown.</p>@endif
-    @if(history.expiry().isPresent())<p class="more">Not shown: ${history.expiry().get()}.</p>@endif
+    @if(history.isCut())<p class="more">The last ${history.entries().size()} events are shown.</p>@endif
+    @for(String expiry : history.expired())<p class="more">Not complete: ${expiry}.</p>@endfor
   </section>
 `)

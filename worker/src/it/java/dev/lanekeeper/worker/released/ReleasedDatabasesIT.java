@@ -132,7 +132,11 @@ class ReleasedDatabasesIT {
       assertThat(json("orders")).isEqualTo(JsonMapper.shared().readTree(orders));
       JsonNode released = JsonMapper.shared().readTree(history);
       String[] names = released.get(0).propertyNames().toArray(String[]::new);
-      assertThat(fields(json("history", "P-1"), names)).isEqualTo(fields(released, names));
+      // The releases printed adjacent arrivals by their approximate times.
+      List<String> expected = fields(released, names);
+      assertThat(fields(json("history", "P-1"), names))
+          .containsExactlyInAnyOrderElementsOf(expected)
+          .containsSubsequence(expected.stream().filter(it -> !it.contains(" received ")).toList());
     }
     assertThat(json("status").path("pause").path("reason").asString()).isEqualTo("kept");
     assertBlockedGroupsAndDeadLetters();

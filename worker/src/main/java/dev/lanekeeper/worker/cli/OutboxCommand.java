@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
       "  java -jar worker.jar outbox --help",
       "  java -jar worker.jar outbox resync --help"
     },
-    subcommands = ResyncOutbox.class)
+    subcommands = {ResyncOutbox.class, CompareOutbox.class})
 final class OutboxCommand extends ParentCommand {
 
   OutboxCommand() {

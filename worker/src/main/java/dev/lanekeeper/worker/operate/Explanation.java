@@ -53,6 +53,10 @@ public final class Explanation {
   /** Returns the explanation with the description and the suggested actions as separate parts. */
   public static Advice advice(GroupReport.Detail detail) {
     Advice advice = withUnsent(new Explanation(detail).advice(), detail.unsent());
+    detail
+        .deferralLimit()
+        .ifPresent(
+            limit -> advice.option(limit.summary() + ". " + BodyText.escape(limit.detail())));
     return QueueGroup.matches(detail.group().key().name())
         ? advice.option(
             "This group has all messages of one queue that have no group of their own. "
@@ -416,7 +420,10 @@ public final class Explanation {
             : "";
     Advice advice =
         withSharedKey(
-            new Advice(situation + applied + "Nothing was overwritten. " + heldMessages()));
+            new Advice(situation + applied + "Nothing was overwritten. " + heldMessages())
+                .option(
+                    "If the sender's database was restored, its outbox can repeat an id or a number"
+                        + " with other content. Then follow ops/README.md#a-sender-was-restored."));
     if ((isNumberUsed || detail.contradicted().isPresent()) && !detail.contradictsOwnKey()) {
       addSecondSender(advice);
     }

@@ -4,8 +4,10 @@ import dev.lanekeeper.core.message.ProducerHints;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.MessageQueries;
 import dev.lanekeeper.core.store.blocked.GroupHeads;
+import dev.lanekeeper.core.store.consumer.Condition;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.RecordedRules;
+import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.core.store.deferred.DeferredMessages;
 import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.group.MessageGroup;
@@ -16,6 +18,7 @@ import dev.lanekeeper.core.store.held.HeldRow;
 import dev.lanekeeper.core.store.held.OriginalPayloads;
 import dev.lanekeeper.core.store.held.Reason;
 import dev.lanekeeper.core.store.sql.Dialect;
+import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.engine.internal.operate.NextStep;
 import dev.lanekeeper.engine.internal.operate.OperatorActions;
 import dev.lanekeeper.outbox.UnsentEvent;
@@ -65,6 +68,7 @@ public final class GroupReport {
    *     workers may repeat
    * @param awaitsFirstSequence whether the group has had no number yet, and waits for 1
    * @param unsent the group's first events that wait in the outbox
+   * @param deferralLimit a limit of deferred messages that a worker reports as reached
    */
   public record Detail(
       Group group,
@@ -79,7 +83,8 @@ public final class GroupReport {
       boolean mayCallAgain,
       List<OperatorActions.Entry> actions,
       boolean awaitsFirstSequence,
-      List<UnsentEvent> unsent) {
+      List<UnsentEvent> unsent,
+      Optional<Condition> deferralLimit) {
 
     /** Returns the sequence numbers that are missing before and between the held messages. */
     public Gaps gaps() {
@@ -202,7 +207,18 @@ public final class GroupReport {
                 .read(handle, group.key())
                 .filter(MessageGroup::hasStarted)
                 .isEmpty(),
-        OutboxLookup.unsent(handle, group.key().name(), MAX_UNSENT));
+        OutboxLookup.unsent(handle, group.key().name(), MAX_UNSENT),
+        deferralLimit(handle, group.key().consumerGroup()));
+  }
+
+  static Optional<Condition> deferralLimit(Handle handle, String consumerGroup) {
+    return ConsumerStatus.withRecentHeartbeat(
+            new WorkerRows().list(handle, consumerGroup), Dialect.of(handle).now(handle))
+        .stream()
+        .flatMap(worker -> worker.health().stream())
+        .flatMap(health -> health.conditions().stream())
+        .filter(condition -> condition.kind() == Condition.Kind.DEFERRAL_LIMIT)
+        .findFirst();
   }
 
   private static Optional<ProducerHints.Hint> hint(Handle handle, GroupKey key, HeldMessage head) {

@@ -4,6 +4,9 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.group.GroupEvent;
 import dev.lanekeeper.worker.store.ExpiredDetails;
+import dev.lanekeeper.worker.store.FoundMessage;
+import dev.lanekeeper.worker.store.MessageLookups;
+import dev.lanekeeper.worker.store.Period;
 import dev.lanekeeper.worker.store.ReportQueries;
 import dev.lanekeeper.worker.store.Timeline;
 import java.time.Duration;
@@ -29,21 +32,22 @@ public final class HistoryReport {
   /**
    * The events of a group in chronological order. Immutable.
    *
-   * @param isComplete false if older events were omitted
-   * @param expiry describes the earlier events, if their details are known to have expired
+   * @param isCut whether the limit has left out older events
+   * @param expired describes what is, or may be, no longer stored
    */
   public record History(
-      GroupKey key, List<Timeline.Entry> entries, boolean isComplete, Optional<String> expiry) {}
+      GroupKey key, List<Timeline.Entry> entries, boolean isCut, List<String> expired) {}
 
   /**
-   * Returns the latest events of a group.
+   * Returns the latest events of a group in a period.
    *
    * @param topic may be empty if only one topic has a group of this name
    * @throws dev.lanekeeper.engine.internal.operate.NotPossibleException if the group is unknown or
    *     ambiguous
    */
-  public History of(String consumerGroup, Optional<String> topic, String name, int limit) {
-    return of(known.find(consumerGroup, topic, name), limit);
+  public History of(
+      String consumerGroup, Optional<String> topic, String name, Period period, int limit) {
+    return of(known.find(consumerGroup, topic, name), period, limit);
   }
 
   /** Returns the fate of an expired event with this id, unless the text names a group. */
@@ -55,14 +59,25 @@ public final class HistoryReport {
 
   /** Returns the latest events of the group with this key. */
   public History of(GroupKey key, int limit) {
-    List<Timeline.Entry> newest = jdbi.withHandle(handle -> timeline.last(handle, key, limit + 1));
-    boolean isComplete = newest.size() <= limit;
-    List<Timeline.Entry> entries = (isComplete ? newest : newest.subList(0, limit)).reversed();
+    return of(key, Period.ALL, limit);
+  }
+
+  private History of(GroupKey key, Period period, int limit) {
+    List<Timeline.Entry> found =
+        jdbi.inTransaction(handle -> timeline.last(handle, key, period, limit + 1L));
+    boolean isCut = found.size() > limit;
     return new History(
         key,
-        withArrivalsFirst(entries, isComplete),
-        isComplete,
-        jdbi.withHandle(handle -> new ExpiredDetails(handle).ofGroup(key)));
+        withArrivalsFirst(
+            isCut ? found.subList(1, found.size()) : found, !isCut && period.equals(Period.ALL)),
+        isCut,
+        // This comes last, so that it covers a purge during the first query.
+        jdbi.withHandle(handle -> new ExpiredDetails(handle).ofGroup(key, period.since())));
+  }
+
+  /** Reads the body and result of a message in the inbox; empty if its row has expired. */
+  public Optional<FoundMessage.Content> content(String consumerGroup, DedupKey key) {
+    return jdbi.withHandle(handle -> MessageLookups.inboxContent(handle, consumerGroup, key));
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.lanekeeper.core.message.BodyText;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.consumer.ConsumerGroups;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
+import dev.lanekeeper.core.store.retention.DigestOwner;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import dev.lanekeeper.worker.store.ReportQueries;
 import java.util.List;
@@ -81,8 +82,9 @@ public record KnownGroups(Jdbi jdbi) {
       }
       return key;
     }
-    NotPossibleException.unless(
-        !topics.isEmpty(), "group " + name + " was never seen by consumer group " + consumerGroup);
+    if (topics.isEmpty()) {
+      throw new NotPossibleException("group " + name + neverSeen(consumerGroup));
+    }
     NotPossibleException.unless(
         topics.size() == 1,
         "several topics have a group "
@@ -98,11 +100,21 @@ public record KnownGroups(Jdbi jdbi) {
    */
   public NotPossibleException unknown(GroupKey key) {
     return new NotPossibleException(
-        key
-            + " was never seen by consumer group "
-            + key.consumerGroup()
-            + topicHint(key)
-            + outboxHint(key));
+        key + neverSeen(key.consumerGroup()) + topicHint(key) + outboxHint(key) + limitHint(key));
+  }
+
+  private String neverSeen(String consumerGroup) {
+    return " was never seen by consumer group "
+        + consumerGroup
+        + jdbi.withHandle(handle -> DigestOwner.detailsKeptSince(handle, consumerGroup))
+            .map(_ -> ", or its details have expired")
+            .orElse("");
+  }
+
+  private String limitHint(GroupKey key) {
+    return jdbi.withHandle(handle -> GroupReport.deferralLimit(handle, key.consumerGroup()))
+        .map(limit -> ". " + limit.summary() + ". " + BodyText.escape(limit.detail()))
+        .orElse("");
   }
 
   private String outboxHint(GroupKey key) {

@@ -1,7 +1,10 @@
 package dev.lanekeeper.worker.operate;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.core.message.IdText;
+import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.engine.internal.operate.NotPossibleException;
@@ -13,14 +16,18 @@ import dev.lanekeeper.worker.store.SearchIndex;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -144,11 +151,35 @@ public record MessageSearch(Jdbi jdbi) {
             .map(MessageSearch::identity)
             .collect(Collectors.toSet());
     Set<String> deadFates = Set.of(Fate.DEAD_LETTERED.label(), Fate.REJECTED.label());
-    return found.stream()
-        .filter(
-            message -> !deadFates.contains(message.state()) || !held.contains(identity(message)))
-        .sorted(NEWEST_FIRST)
-        .toList();
+    return inCommitOrder(
+        found.stream()
+            .filter(message ->
+                !deadFates.contains(message.state()) || !held.contains(identity(message)))
+            .sorted(NEWEST_FIRST)
+            .toList());
+  }
+
+  /**
+   * Sorts the inbox rows of each group among themselves, the last commit first. Their times can
+   * contradict that order, as after a wait for the group's lock.
+   */
+  private static List<FoundMessage> inCommitOrder(List<FoundMessage> messages) {
+    Predicate<FoundMessage> isSettled = message -> message.table() == FoundMessage.Table.INBOX;
+    Map<GroupKey, Deque<FoundMessage>> settled =
+        messages.stream()
+            .filter(isSettled)
+            .sorted(Comparator.comparingLong(FoundMessage::position).reversed())
+            .collect(
+                Collectors.groupingBy(
+                    FoundMessage::group, Collectors.toCollection(ArrayDeque::new)));
+    List<FoundMessage> sorted = new ArrayList<>();
+    for (FoundMessage message : messages) {
+      sorted.add(
+          isSettled.test(message)
+              ? requireNonNull(settled.get(message.group())).remove()
+              : message);
+    }
+    return sorted;
   }
 
   private static List<Object> identity(FoundMessage message) {

@@ -13,7 +13,8 @@ import org.jdbi.v3.core.mapper.reflect.ColumnName;
 /**
  * A stored message that a search has found, without its content. Immutable.
  *
- * @param position the position among the group's held or deferred messages; 0 for an inbox row
+ * @param position the position among the group's held or deferred messages, or the number of an
+ *     inbox row in the order of the commits
  * @param state the label of a {@link Fate} or {@link HeldStatus}, {@code deferred}, or {@code
  *     replaced} for the original of a message whose payload an operator has corrected
  * @param type the event type; empty if it is unknown

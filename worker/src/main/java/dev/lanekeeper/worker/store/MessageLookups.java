@@ -23,7 +23,7 @@ public record MessageLookups(Handle handle, String consumerGroup, int maxRows) {
   private static final String INBOX =
       """
       select 'inbox' as stored_in, consumer_group, topic, message_group, message_group as name,
-             0 as position, source, event_id, event_id as id, fate as state,
+             coalesce(settlement, 0) as position, source, event_id, event_id as id, fate as state,
              coalesce(type, '') as known_type, coalesce(message_keys, '') as known_keys, sequence, message_keys, message_id, attempts, received_at, settled_at as stored_at
         from inbox
        where consumer_group = :consumer_group and source <> 'lanekeeper:skipped-gap'
@@ -68,7 +68,7 @@ public record MessageLookups(Handle handle, String consumerGroup, int maxRows) {
       """;
 
   private static final String FIRST_ROWS = " fetch first :max_rows rows only";
-  private static final String NEWEST_ROWS = " order by stored_at desc" + FIRST_ROWS;
+  private static final String NEWEST_ROWS = " order by stored_at desc, position desc" + FIRST_ROWS;
 
   /**
    * Restricts inbox rows to a fate and a period. The fate is inlined as a literal, so that
@@ -237,11 +237,7 @@ public record MessageLookups(Handle handle, String consumerGroup, int maxRows) {
   public static Optional<FoundMessage.Content> content(Handle handle, FoundMessage message) {
     Query query =
         switch (message.table()) {
-          case INBOX ->
-              Columns.bindKey(
-                  handle.createQuery(INBOX_CONTENT),
-                  message.group().consumerGroup(),
-                  message.dedupKey());
+          case INBOX -> inboxQuery(handle, message.group().consumerGroup(), message.dedupKey());
           case HELD -> atPosition(handle.createQuery(HELD_CONTENT), message);
           case DEFERRED -> atPosition(handle.createQuery(DEFERRED_CONTENT), message);
         };
@@ -252,6 +248,16 @@ public record MessageLookups(Handle handle, String consumerGroup, int maxRows) {
                 content.payload(),
                 content.result(),
                 HeldStatus.errorOf(message.state(), content.error())));
+  }
+
+  /** Reads the content of an inbox row. */
+  public static Optional<FoundMessage.Content> inboxContent(
+      Handle handle, String consumerGroup, DedupKey key) {
+    return Rows.of(inboxQuery(handle, consumerGroup, key), FoundMessage.Content.class).findOne();
+  }
+
+  private static Query inboxQuery(Handle handle, String consumerGroup, DedupKey key) {
+    return Columns.bindKey(handle.createQuery(INBOX_CONTENT), consumerGroup, key);
   }
 
   private static Query atPosition(Query query, FoundMessage message) {

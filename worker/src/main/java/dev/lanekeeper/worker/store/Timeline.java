@@ -5,9 +5,13 @@ import dev.lanekeeper.common.jdbc.Rows;
 import dev.lanekeeper.core.store.Columns;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.group.GroupEvent;
+import dev.lanekeeper.core.store.group.GroupHistory;
 import dev.lanekeeper.core.store.inbox.Fate;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,24 +28,28 @@ import org.jdbi.v3.core.statement.Query;
 public final class Timeline {
 
   /**
-   * Selects the events of one group. A message gets one {@code received} event, even if it is both
-   * held and in the inbox, or if its original payload was kept after a correction. The column
-   * {@code place} orders events with the same timestamp, so that a cause precedes its result.
+   * Selects the events of one group. A message gets one {@code received} event, even if it is in
+   * several tables, or if its original payload was kept after a correction.
+   *
+   * <p>Fates follow {@code settlement}, the order of the commits. Their times can be equal in a
+   * shared transaction, and can fall after a wait for a lock, so {@code sort_at} is the latest time
+   * so far. {@code stage} orders events of the same time, so that a cause precedes its result.
    */
   private static final String OF_GROUP =
       """
       select *
         from (select received_at as first_at, received_at as last_at, 'received' as event,
                      '' as why, source, event_id, sequence, 0 as attempts, 1 as times,
-                     '' as author, '' as detail, -1 as place
+                     '' as author, '' as detail, false as is_fate, queue_name, queue_offset,
+                     received_at as sort_at, 0 as stage, coalesce(settlement, 0) as place
                 from inbox
                where consumer_group = :consumer_group
                  and topic = :topic
                  and message_group = :message_group
                  and source <> 'lanekeeper:skipped-gap'
               union all
-              select received_at, received_at, 'received',
-                     '', source, event_id, sequence, 0, 1, '', '', -1
+              select received_at, received_at, 'received', '', source, event_id, sequence, 0, 1,
+                     '', '', false, queue_name, queue_offset, received_at, 1, position
                 from held_message held
                where consumer_group = :consumer_group
                  and topic = :topic
@@ -61,37 +69,54 @@ public final class Timeline {
                                         and corrected.message_id = held.message_id
                                         and corrected.position < held.position))
               union all
-              select first_at, last_at, event, why, source, event_id, sequence, attempts, times, '',
-                     error, number
-                from group_history
+              select received_at, received_at, 'received', '', source, event_id, null, 0, 1,
+                     '', '', false, queue_name, queue_offset, received_at, 2, position
+                from deferred_message waiting
                where consumer_group = :consumer_group
                  and topic = :topic
                  and message_group = :message_group
+                 and not exists (select 1
+                                   from inbox known
+                                  where known.consumer_group = waiting.consumer_group
+                                    and known.source = waiting.source
+                                    and known.event_id = waiting.event_id
+                                    and known.message_id = waiting.message_id)
               union all
-              select done_at, done_at, action, '', null, null, null, 0, 1, author, reason, 0
+              select done_at, done_at, action, '', null, null, null, 0, 1,
+                     author, reason, false, null, null, done_at, 3, number
                 from operator_action
                where consumer_group = :consumer_group
                  and topic = :topic
                  and message_group = :message_group
               union all
-              select settled_at, settled_at, fate, '', source, event_id, sequence, attempts, 1, '',
-                     '', 9223372036854775807
+              select first_at, last_at, event, why, source, event_id, sequence, attempts, times,
+                     '', error, false, null, null, first_at,
+                     case when event = 'duplicate' then 6 else 4 end, number
+                from group_history
+               where consumer_group = :consumer_group
+                 and topic = :topic
+                 and message_group = :message_group
+              union all
+              select settled_at, settled_at, fate, '', source, event_id, sequence, attempts, 1,
+                     '', '', true, null, null,
+                     max(settled_at) over (order by settlement nulls first, settled_at),
+                     5, coalesce(settlement, 0)
                 from inbox known
                where consumer_group = :consumer_group
                  and topic = :topic
                  and message_group = :message_group
                  and source <> 'lanekeeper:skipped-gap'
-                 and (fate = 'applied'
-                      or not exists (select 1
-                                       from group_history said
-                                      where said.consumer_group = known.consumer_group
-                                        and said.topic = known.topic
-                                        and said.message_group = known.message_group
-                                        and said.event_id = known.event_id
-                                        and said.first_at = known.settled_at))) happened
-       order by first_at desc, place desc
-       fetch first :max_rows rows only
-      """;
+                 and (fate = 'applied' or
+      """
+          + GroupHistory.LACKS_FATE
+          + """
+                     )) happened
+           where last_at >= :since and first_at < :until
+           order by sort_at desc, stage desc, place desc, sequence desc
+           fetch first :max_rows rows only
+          """;
+
+  private static final int FETCH_SIZE = 1000;
 
   private static final String REPEATS =
       """
@@ -117,6 +142,7 @@ public final class Timeline {
    * @param attempts how often the handler had been started
    * @param author the operator's name; may be empty
    * @param detail the error or the operator's reason; may be empty
+   * @param isFate whether the event is the fate in a message's inbox row
    */
   public record Entry(
       Instant firstAt,
@@ -129,7 +155,8 @@ public final class Timeline {
       int attempts,
       int times,
       String author,
-      String detail) {
+      String detail,
+      boolean isFate) {
     private static final String RECEIVED = "received";
 
     /** Returns the dedup key of the last message in the series. */
@@ -143,7 +170,8 @@ public final class Timeline {
 
     /** Returns a {@code received} event for the same message and time. */
     public Entry asArrival() {
-      return new Entry(firstAt, firstAt, RECEIVED, "", sequence, source, eventId, 0, 1, "", "");
+      return new Entry(
+          firstAt, firstAt, RECEIVED, "", sequence, source, eventId, 0, 1, "", "", false);
     }
   }
 
@@ -151,10 +179,36 @@ public final class Timeline {
   public record Repeats(
       @Nested GroupKey key, long duplicates, long conflicts, long retries, Instant lastAt) {}
 
-  /** Returns the last events of a group, newest first. */
-  public List<Entry> last(Handle handle, GroupKey key, int limit) {
-    Query query = Columns.bindGroup(handle.createQuery(OF_GROUP), key).bind("max_rows", limit);
-    return Rows.of(query, Entry.class).list();
+  private record Row(@Nested Entry entry, Optional<String> queueName, OptionalLong queueOffset) {
+    boolean arrivesWith(Row other) {
+      return entry.isArrival()
+          && other.entry.isArrival()
+          && queueOffset.isPresent()
+          && other.queueOffset.isPresent()
+          && queueName.equals(other.queueName);
+    }
+  }
+
+  /**
+   * Returns the last events of a group in a period, oldest first. Times of receipt are approximate,
+   * so adjacent arrivals from one queue are in the order of that queue.
+   */
+  public List<Entry> last(Handle transaction, GroupKey key, Period period, long limit) {
+    Query query =
+        Columns.bindGroup(transaction.createQuery(OF_GROUP), key)
+            .setFetchSize(FETCH_SIZE)
+            .bind("since", Timestamp.from(period.since()))
+            .bind("until", Timestamp.from(period.until()))
+            .bind("max_rows", limit);
+    List<Row> rows = new ArrayList<>(Rows.of(query, Row.class).list().reversed());
+    int first = 0;
+    for (int next = 1; next <= rows.size(); next++) {
+      if (next == rows.size() || !rows.get(next).arrivesWith(rows.get(first))) {
+        rows.subList(first, next).sort(Comparator.comparingLong(row -> row.queueOffset.orElse(0)));
+        first = next;
+      }
+    }
+    return rows.stream().map(Row::entry).toList();
   }
 
   /**

@@ -93,16 +93,57 @@ class ErasureTest {
     redriveAndDiscard();
     assertThat(tablesWithTheName()).contains("inbox", "held_message");
 
-    for (String statement :
-        new ManualPage("worker/docs/retention.md").examples("sql").get(0).lines().toList()) {
-      fixture.database().jdbi().useHandle(handle -> handle.execute(statement));
-    }
+    runExample(0);
 
     assertThat(fixture.process(sequenced("C-1", 2, BODY))).isInstanceOf(Outcome.Duplicate.class);
     assertThat(tablesWithTheName()).isEmpty();
     succeed("groups", "show", "C-1");
     succeed("history", "C-1");
     succeed("dead-letters", "show", "C-1/3");
+  }
+
+  @Test
+  void personWhoIsNotAGroupIsErasedByContent() throws IOException {
+    redriveAndDiscard();
+    runExample(0);
+    String order = "{\"customer\":\"C-1\",\"name\":\"" + NAME + "\"}";
+    fixture.handlerDoes((_, _) -> Optional.of("booked for " + NAME));
+    fixture.process(sequenced("market", 1, order));
+    fixture.handlerDoes((_, _) -> Optional.empty());
+    fixture.process(sequenced("market", 2, "{\"customer\":\"C-10\"}"));
+    fixture.handlerDoes((_, _) -> {
+      throw new IllegalStateException(NAME + " has no funds");
+    });
+    fixture.processWithRetries(sequenced("market", 3, order));
+    fixture
+        .database()
+        .jdbi()
+        .useHandle(handle ->
+            handle.execute(
+                "insert into outbox (topic, message_group, sequence, source, event_id, type, body,"
+                    + " sent_at) values ('trades', 'T-1', 1, '/', '1', 'trade', ?, current_timestamp)",
+                (Object) order.getBytes(UTF_8)));
+    String waiting = example(1).replace(";", "");
+    assertThat(fixture.query(waiting)).containsExactly("market");
+    succeed("groups", "skip-head", "market", "--reason=erasure");
+    succeed("dead-letters", "discard", "market/1", "--reason=erasure");
+    assertThat(fixture.query(waiting)).isEmpty();
+    assertThat(tablesWithTheName()).contains("inbox", "held_message", "group_history", "outbox");
+
+    runExample(2);
+
+    assertThat(fixture.process(sequenced("market", 1, order)))
+        .isInstanceOf(Outcome.Duplicate.class);
+    assertThat(tablesWithTheName()).isEmpty();
+    assertThat(content("inbox")).contains("C-10");
+  }
+
+  private static String example(int index) throws IOException {
+    return new ManualPage("worker/docs/retention.md").examples("sql").get(index);
+  }
+
+  private void runExample(int index) throws IOException {
+    example(index).lines().forEach(fixture::execute);
   }
 
   private void redriveAndDiscard() {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.process.Deferrals;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.consumer.BrokerView;
 import dev.lanekeeper.core.store.consumer.UnfinishedMessage;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -178,6 +180,39 @@ class OldestMessageTest {
     DeferredRows.add(fixture, unsequenced("A", "1"));
 
     assertThat(run("status")).contains(", deferred, group A", "an older message may wait");
+  }
+
+  @Test
+  void statusAndExplanationsNameTheLimitOfDeferredMessages() {
+    fixture.process(unsequenced("B", "1"));
+    DeferredRows.add(fixture, unsequenced("A", "1"), unsequenced("A", "2"));
+    Deferrals deferrals = fixture.processing().deferrals();
+    deferrals.refresh();
+    assertThat(deferrals.reachedLimit(3)).isEmpty();
+
+    report(
+        "full",
+        new WorkerHealth(deferrals.reachedLimit(2).stream().toList(), OptionalLong.empty()));
+
+    String limit = "Group A has reached --max-deferred (2)";
+    assertThat(run("status")).contains(limit).doesNotContain("Nothing is stuck");
+    assertThat(json()).contains("\"state\":\"deferral-limit\"");
+    assertThat(run("groups", "explain", "A")).contains(limit);
+    assertThat(run("groups", "explain", "B")).contains(limit);
+    assertThat(CommandRun.of(fixture, (_, _) -> Optional.empty(), "groups", "explain", "C").err())
+        .contains(limit);
+  }
+
+  @Test
+  void limitOfAllGroupsTogetherIsNamed() {
+    IntStream.range(0, 40)
+        .forEach(group -> DeferredRows.add(fixture, unsequenced("G" + group, "1")));
+    Deferrals deferrals = fixture.processing().deferrals();
+    deferrals.refresh();
+
+    assertThat(deferrals.reachedLimit(3)).isEmpty();
+    assertThat(deferrals.reachedLimit(2).orElseThrow().detail())
+        .contains("20 times --max-deferred (2)");
   }
 
   private static WorkerHealth seeing(BrokerView view) {

@@ -110,6 +110,22 @@ class TwoSendersTest {
     assertThat(run("groups explain A")).contains("conflicts with").doesNotContain("second sender");
   }
 
+  @Test
+  void explanationNamesARestoreThatRepeatsAnIdWithAnotherBody() {
+    deliver("pay-1");
+    fixture.process(Messages.with(Messages.sequenced("A", 2, "{}"), "CE_id", "pay-1"));
+    deliver("pay-3");
+
+    assertThat(run("groups explain A")).contains("restored", "#a-sender-was-restored");
+
+    run("groups skip-head A --reason=restore");
+    fixture.backdateGroups();
+    fixture.processing().gapTimeout().parkOverdue();
+    assertThat(run("groups skip-head A --reason=restore")).contains("missing sequence 2");
+    fixture.drain("A");
+    assertThat(fixture.effects("A")).containsExactly("pay-1", "pay-3");
+  }
+
   private void deliver(String... ids) {
     for (String id : ids) {
       fixture.processWithRetries(event(id, "\"" + id + "\""));

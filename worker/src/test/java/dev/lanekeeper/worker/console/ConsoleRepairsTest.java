@@ -23,6 +23,7 @@ import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.StepsJar;
 import dev.lanekeeper.testing.TestRequests;
+import dev.lanekeeper.worker.cli.CommandRun;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.config.Login.Grant;
 import dev.lanekeeper.worker.operate.CommandHints;
@@ -147,6 +148,16 @@ class ConsoleRepairsTest {
         .extracting(entry -> entry.event() + " " + entry.id().orElseThrow().id())
         .containsExactly(
             "received 1", "failed 1", "applied 1", "received 2", "failed 2", "applied 2");
+  }
+
+  @Test
+  void discardedDeadLetterIsNotCalledReplaced() throws Exception {
+    fixture.process(Messages.last("A", 1));
+    fixture.process(sequenced("A", 2));
+    CommandRun.of(
+        fixture, (_, _) -> Optional.empty(), "dead-letters", "discard", "A/1", "--reason=test");
+
+    assertThat(open(false).get(GROUP)).contains(">discarded<").doesNotContain(">replaced<");
   }
 
   @Test

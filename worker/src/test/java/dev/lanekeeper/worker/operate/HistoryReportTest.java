@@ -22,6 +22,7 @@ import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDelivery;
 import dev.lanekeeper.testing.TestParts;
 import dev.lanekeeper.testing.TestRequests;
+import dev.lanekeeper.worker.store.Period;
 import dev.lanekeeper.worker.store.Timeline;
 import java.time.Duration;
 import java.util.List;
@@ -180,25 +181,29 @@ class HistoryReportTest {
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("A", 2));
 
-    HistoryReport.History history = report.of(CONSUMER_GROUP, Optional.empty(), "A", 1);
+    HistoryReport.History history = report.of(CONSUMER_GROUP, Optional.empty(), "A", Period.ALL, 1);
 
-    assertThat(history.isComplete()).isFalse();
+    assertThat(history.isCut()).isTrue();
     assertThat(history.entries()).extracting(HistoryReportTest::text).containsExactly("applied 2");
   }
 
   @Test
   void topicIsRequiredOnlyIfTheGroupNameIsAmbiguous() {
     fixture.process(inTopic("one", sequenced("A", 1)));
-    assertThat(report.of(CONSUMER_GROUP, Optional.empty(), "A", MAX_ENTRIES).key().topic())
+    assertThat(
+            report.of(CONSUMER_GROUP, Optional.empty(), "A", Period.ALL, MAX_ENTRIES).key().topic())
         .isEqualTo("one");
 
     fixture.process(inTopic("two", sequenced("A", 1)));
-    assertThatThrownBy(() -> report.of(CONSUMER_GROUP, Optional.empty(), "A", MAX_ENTRIES))
+    assertThatThrownBy(
+            () -> report.of(CONSUMER_GROUP, Optional.empty(), "A", Period.ALL, MAX_ENTRIES))
         .isInstanceOf(NotPossibleException.class)
         .hasMessage("several topics have a group A; choose one with --topic one or two");
-    assertThatThrownBy(() -> report.of(CONSUMER_GROUP, Optional.of("three"), "A", MAX_ENTRIES))
+    assertThatThrownBy(
+            () -> report.of(CONSUMER_GROUP, Optional.of("three"), "A", Period.ALL, MAX_ENTRIES))
         .hasMessageContaining("there is a group of this name with --topic one or two");
-    assertThatThrownBy(() -> report.of(CONSUMER_GROUP, Optional.empty(), "B", MAX_ENTRIES))
+    assertThatThrownBy(
+            () -> report.of(CONSUMER_GROUP, Optional.empty(), "B", Period.ALL, MAX_ENTRIES))
         .hasMessage("group B was never seen by consumer group " + CONSUMER_GROUP);
   }
 
@@ -260,7 +265,10 @@ class HistoryReportTest {
   }
 
   private List<String> history(String group) {
-    return report.of(CONSUMER_GROUP, Optional.empty(), group, MAX_ENTRIES).entries().stream()
+    return report
+        .of(CONSUMER_GROUP, Optional.empty(), group, Period.ALL, MAX_ENTRIES)
+        .entries()
+        .stream()
         .map(HistoryReportTest::text)
         .toList();
   }

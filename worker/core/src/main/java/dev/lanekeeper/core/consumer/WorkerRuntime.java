@@ -320,6 +320,7 @@ public final class WorkerRuntime {
         brokerChecks.brokers,
         brokerChecks::backlog,
         brokerChecks::unreadQueues,
+        lanes::reachedDeferralLimit,
         processing.watchdog(),
         monitoring.advice);
   }

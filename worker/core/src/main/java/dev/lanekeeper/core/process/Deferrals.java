@@ -1,6 +1,8 @@
 package dev.lanekeeper.core.process;
 
 import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.common.settings.Phrase;
+import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.config.StoredAdvice;
 import dev.lanekeeper.core.fault.Step;
 import dev.lanekeeper.core.message.Decoder;
@@ -10,6 +12,7 @@ import dev.lanekeeper.core.process.failure.FailureClassifier;
 import dev.lanekeeper.core.process.transaction.MessageTransaction;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.IncomingMessage;
+import dev.lanekeeper.core.store.consumer.Condition;
 import dev.lanekeeper.core.store.deferred.DeferredClaims;
 import dev.lanekeeper.core.store.deferred.DeferredCopy;
 import dev.lanekeeper.core.store.deferred.DeferredMessage;
@@ -87,9 +90,7 @@ public final class Deferrals {
 
   private boolean store(List<Request> requests, int maxPerGroup, boolean isClaimed) {
     GroupKey first = requests.getFirst().envelope().key();
-    if (maxPerGroup != UNLIMITED
-        && (totalMessages.get() >= (long) MAX_FULL_GROUPS * maxPerGroup
-            || totalBytes.get() >= MAX_TOTAL_BYTES)) {
+    if (maxPerGroup != UNLIMITED && hasReachedTotal(maxPerGroup)) {
       return refuse(first, StoredAdvice.TOTAL_DEFERRED_LIMIT.toString());
     }
     try {
@@ -111,6 +112,35 @@ public final class Deferrals {
         requests.stream().mapToLong(it -> it.envelope().raw().body().length).sum());
     scope.report(listener -> listener.deferred(requests.size()));
     return true;
+  }
+
+  private boolean hasReachedTotal(int maxPerGroup) {
+    return totalMessages.get() >= (long) MAX_FULL_GROUPS * maxPerGroup
+        || totalBytes.get() >= MAX_TOTAL_BYTES;
+  }
+
+  /** Describes the limit that the deferred messages had reached at the last {@link #refresh}. */
+  public Optional<Condition> reachedLimit(int maxPerGroup) {
+    Optional<Phrase> cause =
+        hasReachedTotal(maxPerGroup)
+            ? Optional.of(
+                Phrase.format(
+                    "All groups together may have %s times %s (%s), and 1 GB.",
+                    MAX_FULL_GROUPS, CoreSettings.MAX_DEFERRED, maxPerGroup))
+            : backlog.groups().stream()
+                .filter(group -> group.messages() >= maxPerGroup)
+                .findFirst()
+                .map(group ->
+                    Phrase.format(
+                        "Group %s has reached %s (%s).",
+                        group.key().name(), CoreSettings.MAX_DEFERRED, maxPerGroup));
+    return cause.map(text ->
+        new Condition(
+            Condition.Kind.DEFERRAL_LIMIT,
+            "Deferred messages are at their limit",
+            text
+                + " Further messages stay in the broker, and other groups of their queue wait."
+                + " See ops/README.md#messages-are-late."));
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.lanekeeper.core.store.deferred.DeferredMessages;
 import dev.lanekeeper.core.store.effect.Effect;
 import dev.lanekeeper.core.store.effect.EffectKey;
 import dev.lanekeeper.core.store.effect.Effects;
+import dev.lanekeeper.core.store.group.GroupHistory;
 import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.group.MessageGroup;
 import dev.lanekeeper.core.store.group.MessageGroups;
@@ -63,9 +64,13 @@ record GroupOrder(
       IncomingMessage message = attempt.incoming();
       Source source = attempt.envelope().source();
       if (source instanceof Source.DeadLetter letter) {
+        String consumerGroup = message.key().consumerGroup();
         INBOX
             .find(handle, message)
-            .ifPresent(row -> INBOX.delete(handle, message.key().consumerGroup(), row.dedupKey()));
+            .ifPresent(row -> {
+              new GroupHistory().keepFate(handle, consumerGroup, row.dedupKey());
+              INBOX.delete(handle, consumerGroup, row.dedupKey());
+            });
         letter.onApplied().accept(handle);
       } else if (source instanceof Source.Stored stored
           && GroupRules.hasParked(stored.row().message())) {

@@ -28,6 +28,7 @@ public record HealthReport(
     BrokerWatch brokers,
     Supplier<Optional<BacklogFigures>> backlog,
     IntSupplier unreadQueues,
+    Supplier<Optional<Condition>> deferralLimit,
     HandlerWatchdog handlers,
     SharingAdvice advice)
     implements Supplier<WorkerHealth> {
@@ -55,6 +56,7 @@ public record HealthReport(
       if (gate.has(Hindrance.KEEPING)) {
         conditions.add(KEEPING);
       }
+      deferralLimit.get().ifPresent(conditions::add);
       if (unread > 0) {
         conditions.add(queuesUnread(unread));
       }

@@ -1,9 +1,11 @@
 package dev.lanekeeper.worker.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lanekeeper.api.OutboxMessage;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.program.database.Database;
@@ -26,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,7 +57,7 @@ class RestoredSenderIT {
 
   RestoredSenderIT(DatabaseProduct product, TestBroker broker, @TempDir Path folder) {
     assumeThat(broker).isInstanceOf(LocalTestBroker.class); // Its NameServer is reachable.
-    this.name = "restored-sender-" + product;
+    this.name = "restored-sender-" + UUID.randomUUID();
     this.broker = broker;
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
@@ -116,6 +119,44 @@ class RestoredSenderIT {
     assertThat(applied("created")).containsExactly("lost1", "lost2", "new1", "new2", "new3");
   }
 
+  @Test
+  void comparisonNamesTheEventsThatWereNotRepeatedInTheSameWay() throws Exception {
+    send("same", "old");
+    relayAll();
+    COUNTERS.forEach(
+        table -> execute("create table backup_" + table + " as select * from " + table));
+    List.of("same", "changed", "dropped").forEach(group -> sendWithId(group, "{}"));
+    relayAll();
+    // The row of an event can be marked as sent just before the period.
+    execute("update outbox set sent_at = sent_at - interval '1' hour where type = 'old'");
+    assertThat(outbox("compare").exitCode()).isZero();
+    execute("update outbox set sent_at = sent_at + interval '1' hour where type = 'old'");
+    restore();
+    assertThat(resync().stderr()).contains("outbox compare");
+    sendWithId("same", "{}");
+    sendWithId("changed", "{\"amount\":2}");
+    send("same", "new");
+    relayAll();
+
+    ProgramResult comparison = outbox("compare");
+
+    assertThat(comparison.exitCode()).isEqualTo(65);
+    assertThat(comparison.stdout().lines().skip(1).map(line -> line.replaceAll(" +", " ")))
+        .containsExactly(
+            "changed 1 /outbox#changed other body", "dropped 1 /outbox#dropped not repeated");
+  }
+
+  /** Sends an event whose id stays the same if it is repeated, like that of a handler. */
+  private void sendWithId(String group, String body) {
+    OutboxMessage message =
+        OutboxMessage.builder(name, group, "lost", body.getBytes(UTF_8)).id(group).build();
+    try {
+      senderDatabase.jdbi().useTransaction(handle -> sender.outbox().send(handle, message));
+    } catch (SQLException failure) {
+      throw new IllegalStateException(failure);
+    }
+  }
+
   private void restore() {
     execute("delete from outbox where type like 'lost%'");
     for (String table : COUNTERS) {
@@ -161,13 +202,17 @@ class RestoredSenderIT {
   }
 
   private ProgramResult resync(String... options) throws IOException {
+    return outbox("resync", options);
+  }
+
+  private ProgramResult outbox(String command, String... options) throws IOException {
     String nameServer = ((LocalTestBroker) broker).nameServer();
     List<String> arguments =
         new ArrayList<>(
             List.of(
                 Runbook.of("a-sender-was-restored")
                     .command(
-                        "outbox resync",
+                        "outbox " + command,
                         Map.of(
                             "TOPIC",
                             name,

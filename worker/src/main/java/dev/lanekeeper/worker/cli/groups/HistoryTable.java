@@ -9,6 +9,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats the history of a group: a summary for text output, all fields for JSON. */
 final class HistoryTable {
@@ -17,24 +19,21 @@ final class HistoryTable {
 
   private HistoryTable() {}
 
-  static Table detailed(List<Timeline.Entry> entries) {
-    Table table =
-        new Table(
-            "at", "until", "event", "why", "sequence", "id", "attempts", "times", "by", "detail");
-    for (Timeline.Entry entry : entries) {
-      table.row(
-          entry.firstAt(),
-          entry.lastAt(),
-          entry.event(),
-          entry.why(),
-          sequence(entry),
-          id(entry),
-          entry.attempts(),
-          entry.times(),
-          entry.author(),
-          entry.detail());
-    }
-    return table;
+  static ObjectNode json(Timeline.Entry entry) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("at", entry.firstAt().toString());
+    json.put("until", entry.lastAt().toString());
+    json.put("event", entry.event());
+    json.put("why", entry.why());
+    entry
+        .sequence()
+        .ifPresentOrElse(it -> json.put("sequence", it), () -> json.put("sequence", ""));
+    json.put("id", id(entry));
+    json.put("attempts", entry.attempts());
+    json.put("times", entry.times());
+    json.put("by", entry.author());
+    json.put("detail", entry.detail());
+    return json;
   }
 
   static Table summary(List<Timeline.Entry> entries) {

@@ -3,6 +3,8 @@ package dev.lanekeeper.worker.operate.outbox;
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Fingerprint;
 import dev.lanekeeper.common.jdbc.Rows;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Map;
@@ -11,9 +13,7 @@ import java.util.function.BiConsumer;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Update;
 
-/**
- * The statements with which {@link OutboxResync} reads and changes one topic's outbox. Immutable.
- */
+/** The statements that read and change one topic's outbox after a restore. Immutable. */
 public record OutboxTables(String topic) {
   private static final String ACTIVE_RELAY =
       """
@@ -49,6 +49,15 @@ public record OutboxTables(String topic) {
         from outbox
        where topic = :topic
          and (sent_at is null or sent_at >= :since)
+      """;
+
+  private static final String ROW =
+      """
+      select message_group, sequence, source, event_id, body
+        from outbox
+       where topic = :topic
+         and message_group = :message_group
+         and sequence = :sequence
       """;
 
   private static final String BEGIN_COUNTER =
@@ -130,15 +139,28 @@ public record OutboxTables(String topic) {
         .setFetchSize(FETCH_SIZE)
         .bind("topic", topic)
         .bind("since", Timestamp.from(since))
-        .map((row, _) ->
-            Map.entry(
-                new OutboxEvent(
-                    row.getString("message_group"),
-                    row.getLong("sequence"),
-                    new DedupKey(row.getString("source"), row.getString("event_id")),
-                    Fingerprint.of(null, row.getBytes("body"))),
-                row.getTimestamp("sent_at") != null))
+        .map((row, _) -> Map.entry(event(row), row.getTimestamp("sent_at") != null))
         .forEach(row -> receiver.accept(row.getKey(), row.getValue()));
+  }
+
+  /** Returns whether a row has the number, id and body of an event. */
+  public boolean has(Handle handle, OutboxEvent event) {
+    return handle
+        .createQuery(ROW)
+        .bind("topic", topic)
+        .bind("message_group", event.messageGroup())
+        .bind("sequence", event.sequence())
+        .map((row, _) -> event(row))
+        .list()
+        .contains(event);
+  }
+
+  private static OutboxEvent event(ResultSet row) throws SQLException {
+    return new OutboxEvent(
+        row.getString("message_group"),
+        row.getLong("sequence"),
+        new DedupKey(row.getString("source"), row.getString("event_id")),
+        Fingerprint.of(null, row.getBytes("body")));
   }
 
   /**

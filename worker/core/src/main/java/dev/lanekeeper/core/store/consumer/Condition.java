@@ -38,6 +38,8 @@ public record Condition(Kind kind, String summary, String detail) {
     PAUSED,
     /** The oldest {@link UnfinishedMessage} has waited for five minutes. */
     LATE,
+    /** Deferred messages have reached their limit, so further ones block their queue. */
+    DEFERRAL_LIMIT,
     /** Live workers run different code, as is normal during an update. */
     DIFFERENT_HANDLERS,
     OK;

@@ -30,7 +30,20 @@ import org.jdbi.v3.core.statement.PreparedBatch;
  * {@value #MAX_ROWS} rows. Stateless and thread-safe.
  */
 public final class GroupHistory {
-  static final int MAX_ROWS = 500;
+  public static final int MAX_ROWS = 500;
+
+  /** The SQL condition that the history does not show the fate of the inbox row {@code known}. */
+  public static final String LACKS_FATE =
+      """
+      not exists (select 1
+                    from group_history said
+                   where said.consumer_group = known.consumer_group
+                     and said.topic = known.topic
+                     and said.message_group = known.message_group
+                     and said.source = known.source
+                     and said.event_id = known.event_id
+                     and said.event in ('dead-lettered', known.fate))
+      """;
 
   private static final String OF_GROUP =
       """
@@ -85,6 +98,19 @@ public final class GroupHistory {
           + "                    from (select number from group_history\n"
           + OF_GROUP
           + "                   order by number desc offset :most rows fetch first 1 row only) oldest)";
+
+  private static final String COPY_FATE =
+      """
+      insert into group_history
+        (consumer_group, topic, message_group, event, why, source, event_id, sequence, attempts,
+         error, times, first_at, last_at)
+      select consumer_group, topic, message_group, fate, '', source, event_id, sequence, attempts,
+             '', 1, settled_at, settled_at
+        from inbox known
+       where consumer_group = :consumer_group and source = :source and event_id = :event_id
+         and
+      """
+          + LACKS_FATE;
 
   private record Entry(
       GroupKey group,
@@ -173,6 +199,11 @@ public final class GroupHistory {
                 0,
                 "",
                 1)));
+  }
+
+  /** Keeps the fate of a dead letter whose inbox row a replay is about to replace. */
+  public void keepFate(Handle handle, String consumerGroup, DedupKey key) {
+    Columns.bindKey(handle.createUpdate(COPY_FATE), consumerGroup, key).execute();
   }
 
   /** Writes entries of different groups. */

@@ -137,6 +137,7 @@ public final class Purge {
     private final ExpiredMessages messages;
     private Instant start;
     private Instant endedFrom = Instant.EPOCH;
+    private Instant recordedCutoff = Instant.EPOCH;
 
     private boolean hasBacklog;
 
@@ -160,11 +161,10 @@ public final class Purge {
               + purge(ExpiredRows.Kind.DISCARDED, share)
               + purge(ExpiredRows.Kind.AUTOMATIC_REDRIVES, share);
       int effects = purge(ExpiredRows.Kind.EFFECTS, share);
-      int inbox =
-          share.delete(
-              jdbi,
-              IndexScans.call(jdbi, handle -> messages.next(handle, share.capacity())),
-              messages::delete);
+      List<String> expired =
+          IndexScans.call(jdbi, handle -> messages.next(handle, share.capacity()));
+      recordExpiry(expired);
+      int inbox = share.delete(jdbi, expired, messages::delete);
       int groups = purgeGroups(now, share);
       retention.ids().ifPresent(limit -> purgeDigests(limit, now, share));
       return new PurgeResult(
@@ -176,7 +176,17 @@ public final class Purge {
       List<Map<String, Object>> keys =
           IndexScans.call(jdbi, handle -> rows.find(handle, kind, share.capacity()));
       hasBacklog |= keys.size() == share.capacity();
+      recordExpiry(keys);
       return share.delete(jdbi, keys, (handle, chunk) -> rows.delete(handle, kind, chunk));
+    }
+
+    /** Records the cutoff before rows are deleted, so that no history looks complete meanwhile. */
+    private void recordExpiry(List<?> rows) {
+      Instant cutoff = start.minus(retention.inbox());
+      if (!rows.isEmpty() && cutoff.isAfter(recordedCutoff)) {
+        jdbi.useTransaction(handle -> DigestOwner.expire(handle, consumerGroup, cutoff));
+        recordedCutoff = cutoff;
+      }
     }
 
     private void purgeDigests(Duration limit, Instant now, Chunks share) {

@@ -63,6 +63,24 @@ class LateMessagesIT {
         });
   }
 
+  @Test
+  void workerReportsTheLimitOfDeferredMessagesWhileItIsReached() throws Exception {
+    Simulation.run(
+        folder,
+        setup(Mode.SIMPLE, 1, Map.of("max-deferred", "2")),
+        simulation -> {
+          IntStream.range(0, 4).forEach(_ -> simulation.send("slow", 0, 10));
+          simulation.start(false);
+
+          simulation.pass(Duration.ofSeconds(12));
+          assertThat(simulation.headline.status().headline().kind())
+              .isEqualTo(Condition.Kind.DEFERRAL_LIMIT);
+
+          simulation.pass(Duration.ofSeconds(50));
+          assertThat(simulation.headline.status().headline().kind()).isEqualTo(Condition.Kind.OK);
+        });
+  }
+
   /** Only the backlog shows a queue that is locked by a consumer that is no worker. */
   @Test
   void messageThatNoWorkerReceivesIsLateWithANameServer() throws Exception {

@@ -14,6 +14,7 @@ public enum Action {
   REOPEN,
   RESTART,
   REPLAY,
+  REPLAY_FAILED,
   DISCARD,
   RESOLVE_EFFECT,
   RETIRE_BROKER,

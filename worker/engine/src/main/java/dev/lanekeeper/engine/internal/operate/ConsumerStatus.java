@@ -79,7 +79,7 @@ public record ConsumerStatus(
     return withRecentHeartbeat(workers, now);
   }
 
-  static List<WorkerRow> withRecentHeartbeat(List<WorkerRow> workers, Instant now) {
+  public static List<WorkerRow> withRecentHeartbeat(List<WorkerRow> workers, Instant now) {
     Instant oldest = now.minus(MAX_HEARTBEAT_AGE);
     return workers.stream()
         .filter(worker -> worker.isAlive() && worker.heartbeatAt().isAfter(oldest))

@@ -33,7 +33,8 @@ public record DeadLetterSummary(
   private static final String OLDEST_FIRST = SELECT + " order by held_at, position";
 
   private static final String NEWEST =
-      SELECT + " order by held_at desc, message_group, position fetch first :max_rows rows only";
+      SELECT
+          + " order by held_at desc, message_group, position desc fetch first :max_rows rows only";
 
   public DeadLetterSummary {
     lastError = lastError.map(ErrorText::withoutLaterError);

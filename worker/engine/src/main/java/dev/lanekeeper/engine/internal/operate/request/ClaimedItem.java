@@ -103,6 +103,12 @@ final class ClaimedItem {
     handle.afterCommit(this::countMessage);
   }
 
+  /** Returns whether the database has counted a message of this unfinished item. */
+  boolean hasStoredProgress(Handle handle) {
+    return rows.open(handle, position(), position() + 1).stream()
+        .anyMatch(row -> row.processed() > 0);
+  }
+
   /** Returns whether a message was counted since the last call. */
   boolean takeUnsavedMessage() {
     boolean had = hasUnsavedMessage;

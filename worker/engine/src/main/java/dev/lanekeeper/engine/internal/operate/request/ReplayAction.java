@@ -16,7 +16,7 @@ import org.jdbi.v3.core.JdbiException;
 
 /**
  * Runs the handler once for a dead letter. If the attempt fails, the message remains a dead letter.
- * Thread-safe.
+ * The log of actions has both results. Thread-safe.
  */
 final class ReplayAction implements ItemAction {
   private static final Finished APPLIED = new Finished(ItemOutcome.done("applied"));
@@ -41,15 +41,15 @@ final class ReplayAction implements ItemAction {
     return new DeadLetters(jdbi)
         .find(item.group().consumerGroup(), item.group().topic(), item.target())
         .map(letter -> replay(item, slot, letter))
-        .orElseGet(() -> failed("not applied: it is not a dead letter any more"));
+        .orElseGet(() -> failed(item, "not applied: it is not a dead letter any more"));
   }
 
   private StepResult replay(ClaimedItem item, HandlerSlot slot, DeadLetters.DeadLetter letter) {
     if (letter.isReplaced()) {
-      return failed("not applied: a corrected message took its place");
+      return failed(item, "not applied: a corrected message took its place");
     }
     if (letter.discarded().isPresent()) {
-      return failed("not applied: " + letter.discarded().get().author() + " discarded it");
+      return failed(item, "not applied: " + letter.discarded().get().author() + " discarded it");
     }
     jdbi.useTransaction(handle -> item.start(handle, OptionalLong.empty()));
     try {
@@ -64,18 +64,30 @@ final class ReplayAction implements ItemAction {
               });
       return isApplied
           ? APPLIED
-          : failed("not applied: another message with the same dedup key was already applied");
+          : failed(
+              item, "not applied: another message with the same dedup key was already applied");
     } catch (JdbiException | ProgramException unavailable) {
+      recordFailure(item);
       throw unavailable;
     } catch (Exception failure) {
       return failure instanceof Outcome.TriedElsewhereException
               || (item.isResumed() && failure instanceof ClaimedEffectException)
           ? new Continue(CLAIM_POLL_INTERVAL)
-          : failed("failed: " + ErrorText.brief(failure));
+          : failed(item, "failed: " + ErrorText.brief(failure));
     }
   }
 
-  private static Finished failed(String detail) {
+  private Finished failed(ClaimedItem item, String detail) {
+    recordFailure(item);
     return new Finished(ItemOutcome.failed(detail));
+  }
+
+  private void recordFailure(ClaimedItem item) {
+    // A commit can have succeeded although its connection has failed.
+    jdbi.useTransaction(handle -> {
+      if (!item.hasStoredProgress(handle)) {
+        actions.record(handle, item.group(), Action.REPLAY_FAILED, item.request().operator(), 0);
+      }
+    });
   }
 }

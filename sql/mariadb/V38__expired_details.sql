@@ -1,0 +1,2 @@
+-- The purge may have deleted the details of events before this time. `history` reports that.
+alter table digest_owner add column expired_before datetime(6);
