@@ -93,8 +93,8 @@ final class PullReceiver implements Receiver {
   }
 
   @Override
-  public synchronized boolean hasUnstoredOffsets() {
-    return current != null || !closing.isEmpty();
+  public synchronized boolean isDrained() {
+    return current == null && closing.isEmpty();
   }
 
   @Override

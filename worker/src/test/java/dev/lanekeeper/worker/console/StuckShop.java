@@ -106,7 +106,8 @@ final class StuckShop implements AutoCloseable {
                   Optional.empty(),
                   Optional.empty(),
                   Optional.of(new HandlerBuild(List.of("ledger"), "3fa9c1d2", "")),
-                  Optional.of(waits)));
+                  Optional.of(waits),
+                  Optional.empty()));
           handle.execute("update worker set heartbeat_at = current_timestamp + interval '1' hour");
         });
   }

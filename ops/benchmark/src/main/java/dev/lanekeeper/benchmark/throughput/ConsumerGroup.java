@@ -4,6 +4,8 @@ import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.DatabaseServer;
 import dev.lanekeeper.benchmark.environment.JavaProcess;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.store.consumer.WorkerRow;
+import dev.lanekeeper.core.store.consumer.WorkerState;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import java.io.IOException;
@@ -218,10 +220,17 @@ public final class ConsumerGroup implements AutoCloseable {
       }
     } else if (paused) {
       operations.pause(name, OPERATOR, Optional.empty());
-      await(() -> operations.status(name).unpausedWorkers().isEmpty(), Duration.ofMillis(200));
+      await(this::areIdle, Duration.ofMillis(200));
     } else {
       operations.resume(name, OPERATOR);
     }
+  }
+
+  /** Does not ask for confirmations of the pause, which a baseline of 1.2.0 never gives. */
+  private boolean areIdle() {
+    return operations.status(name).workers().stream()
+        .filter(WorkerRow::isAlive)
+        .allMatch(worker -> worker.state() == WorkerState.PAUSED && worker.running() == 0);
   }
 
   /** Runs the operator's command that redrives all parked groups. */
@@ -245,7 +254,7 @@ public final class ConsumerGroup implements AutoCloseable {
   /** Starts a worker, kills it during a pause, and ends the pause. */
   public void killPausedWorker() throws Exception {
     JavaProcess worker = start(List.of(), 0);
-    await(() -> !operations.status(name).unpausedWorkers().isEmpty(), Duration.ofMillis(200));
+    await(() -> !areIdle(), Duration.ofMillis(200));
     setPaused(true);
     kill(worker);
     setPaused(false);

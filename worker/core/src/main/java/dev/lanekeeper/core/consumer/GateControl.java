@@ -14,7 +14,9 @@ import dev.lanekeeper.core.receive.Receiver;
 import dev.lanekeeper.core.receive.Recovery;
 import dev.lanekeeper.core.schema.Schema;
 import dev.lanekeeper.core.store.inbox.Inbox;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Halts and resumes a consumer as its gate demands, and ends its outages. Thread-safe. */
 final class GateControl {
@@ -23,6 +25,7 @@ final class GateControl {
   private final Recovery recovery;
   private final GateKeeper keeper;
   private final LeaseWatch leases;
+  private volatile Optional<Instant> enforcedPause = Optional.empty();
 
   GateControl(
       WorkerScope scope,
@@ -61,9 +64,20 @@ final class GateControl {
     keeper.start();
   }
 
+  private void followGate() {
+    Optional<Instant> seen = membership.pause.seenPause(); // Before the keeper reads the gate.
+    keeper.run();
+    enforcedPause = seen;
+  }
+
+  /** Returns the start of the pause for which the lanes and the receiver are halted. */
+  Optional<Instant> enforcedPause() {
+    return enforcedPause;
+  }
+
   List<Task> tasks() {
     return List.of(
-        urgent("the gate", SECOND.dividedBy(10), keeper).always().interruptible(),
+        urgent("the gate", SECOND.dividedBy(10), this::followGate).always().interruptible(),
         urgent("recovery", SECOND.dividedBy(10), recovery).always().interruptible(),
         urgent("leases", LeaseWatch.INTERVAL, leases).always());
   }

@@ -25,11 +25,7 @@ final class Heartbeat {
    *
    * @param running the number of messages that are being processed
    */
-  record Status(boolean isPaused, int running, WorkerHealth health) {
-    Status withoutPause() {
-      return new Status(false, running, health);
-    }
-  }
+  record Status(boolean isPaused, int running, WorkerHealth health) {}
 
   private final WorkerRows rows = new WorkerRows();
   private final WorkerCrashes crashes = new WorkerCrashes();
@@ -39,7 +35,6 @@ final class Heartbeat {
   private final WorkerRow.Identity worker;
   private final Admission admission;
   private volatile boolean hasFailed;
-  private volatile boolean isResuming;
   private boolean hasRow;
   private boolean isPeriodic;
   private boolean isStopping;
@@ -71,8 +66,7 @@ final class Heartbeat {
    * @param source is read under the lock, so that an older status cannot replace a newer one
    */
   synchronized void run(Supplier<Status> source) {
-    // The flag is read first, because it is cleared only after the source has changed.
-    Status current = isResuming ? source.get().withoutPause() : source.get();
+    Status current = source.get();
     if (!isPeriodic) {
       isPeriodic = true;
       member
@@ -88,20 +82,6 @@ final class Heartbeat {
     }
   }
 
-  /**
-   * Reports that the worker is not paused, and keeps to that while a step runs. The step also runs
-   * if the report fails, because a pause would hide the outage of a read-only database.
-   */
-  void runAsReceiving(Runnable step) {
-    isResuming = true;
-    try {
-      run(() -> status);
-      step.run();
-    } finally {
-      isResuming = false;
-    }
-  }
-
   private void beat(Status current) {
     if (hasEnded) {
       return; // A late heartbeat would make the stop look like a crash.
@@ -109,11 +89,7 @@ final class Heartbeat {
     boolean wasAdmitted = isAdmitted();
     boolean isPaused = current.isPaused() || !wasAdmitted || isStopping;
     WorkerHealth health = admission.describe(current.health());
-    // A rewind must wait for a stopping worker, which still stores offsets.
-    report(
-        isPaused ? WorkerState.PAUSED : WorkerState.RECEIVING,
-        Math.max(current.running(), isStopping ? 1 : 0),
-        health);
+    report(isPaused ? WorkerState.PAUSED : WorkerState.RECEIVING, current.running(), health);
     member.countBeat();
     status = current;
     long changes = member.changes();

@@ -91,7 +91,6 @@ final class Membership {
     this.pause =
         new PauseWatch(
             () -> polling.withHandle(handle -> new ConsumerPauses().current(handle, name)),
-            heartbeat::runAsReceiving,
             events,
             gate);
     this.peers =
@@ -101,13 +100,8 @@ final class Membership {
 
   /** Registers the worker, and throws if that fails. */
   void join() {
-    pause.run();
-    heartbeat.start(
-        new Heartbeat.Status(
-            gate.has(Hindrance.PAUSED), 0, WorkerHealth.GOOD.with(WaitReport.NONE)));
-    if (!gate.has(Hindrance.PAUSED)) {
-      pause.run(); // A pause that began before the row existed has not waited for this worker.
-    }
+    heartbeat.start(new Heartbeat.Status(false, 0, WorkerHealth.GOOD.with(WaitReport.NONE)));
+    pause.poll(); // Only now, because a pause waits only for workers that have a row.
     shared.join(member);
     peers.check(_ -> false);
   }

@@ -9,7 +9,6 @@ import dev.lanekeeper.common.tracing.MessageSpans;
 import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.fault.FaultPoints;
 import dev.lanekeeper.core.gate.Gate;
-import dev.lanekeeper.core.gate.GateState;
 import dev.lanekeeper.core.gate.Hindrance;
 import dev.lanekeeper.core.lane.LaneScheduler;
 import dev.lanekeeper.core.message.Decoder;
@@ -54,6 +53,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -378,14 +378,13 @@ public final class WorkerRuntime {
   }
 
   private Heartbeat.Status status() {
-    GateState state = gate.state(); // First, because a pause stops what is counted.
-    // A rewind waits until paused workers are not busy.
-    boolean isFinishing =
-        !lanes.isHalted() || receiver().hasUnstoredOffsets() || receiver().hasMessagesNearLimit();
-    int finishing = state.isPaused() && isFinishing ? 1 : 0;
+    // Each of these can start work for the next, so they are read in this order.
+    Optional<Instant> pause = gateControl.enforcedPause().filter(_ -> receiver().isDrained());
     int busy = lanes.busy() + housekeeping.running();
     return new Heartbeat.Status(
-        state.has(Hindrance.PAUSED), busy + finishing, report.get().with(waits.report()));
+        gate.has(Hindrance.PAUSED),
+        busy,
+        report.get().with(waits.report()).confirming(pause.filter(_ -> busy == 0)));
   }
 
   private static MeterRegistry tagged(MeterRegistry target, Tags tags) {

@@ -91,6 +91,14 @@ public final class PushReceiver implements Receiver {
 
       @Override
       public CompletableFuture<Void> received(List<MessageView> shipment) {
+        try {
+          return dispatch(shipment);
+        } finally {
+          receiving.endCall();
+        }
+      }
+
+      private CompletableFuture<Void> dispatch(List<MessageView> shipment) {
         Duration transfer = elapsed();
         receiving.callAnswered();
         if (receiving.isStopped()) {
@@ -116,6 +124,7 @@ public final class PushReceiver implements Receiver {
 
       @Override
       public void failed(Throwable cause) {
+        receiving.endCall();
         size.failed(elapsed());
         if (receiving.isRunning()) {
           events.receiveFailed(cause);
@@ -188,6 +197,11 @@ public final class PushReceiver implements Receiver {
   public boolean isReceiving() {
     return (connection == null || connection.dispatcher.isIdle())
         && watchdog.silentFor().compareTo(MAX_SILENCE) < 0;
+  }
+
+  @Override
+  public boolean isDrained() {
+    return !receiving.hasOpenCalls() && (connection == null || connection.dispatcher.isIdle());
   }
 
   @Override

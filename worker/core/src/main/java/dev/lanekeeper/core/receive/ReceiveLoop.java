@@ -71,6 +71,10 @@ final class ReceiveLoop implements Runnable {
           receiving.sleep(INACTIVE_INTERVAL);
         } else if (receiving.startCall()) {
           receiveAndDispatch();
+          receiving.endCall();
+          if (consecutiveFailures > 0) {
+            receiving.sleep(Duration.ofMillis(BACKOFF.apply(consecutiveFailures)));
+          }
         }
       }
     } catch (InterruptedException stopped) {
@@ -104,7 +108,6 @@ final class ReceiveLoop implements Runnable {
       consecutiveFailures++;
       receiveSize.finished(0, Duration.ofNanos(nanoTime.getAsLong() - start));
       events.receiveFailed(failure);
-      receiving.sleep(Duration.ofMillis(BACKOFF.apply(consecutiveFailures)));
       return List.of();
     }
     consecutiveFailures = 0;

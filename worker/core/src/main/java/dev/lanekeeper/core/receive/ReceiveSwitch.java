@@ -12,6 +12,7 @@ final class ReceiveSwitch {
   private final ScheduledExecutorService timer;
   private volatile boolean stopped;
   private boolean paused;
+  private int openCalls;
 
   /**
    * Creates the switch.
@@ -37,13 +38,26 @@ final class ReceiveSwitch {
     return !paused && !stopped;
   }
 
-  /** Returns whether a receive call may start. Neither a pause nor a stop cancels it afterwards. */
+  /**
+   * Returns whether a receive call may start. Neither a pause nor a stop cancels it afterwards, and
+   * the caller must {@link #endCall end} it.
+   */
   synchronized boolean startCall() {
     if (!isRunning()) {
       return false;
     }
     watchdog.receiveStarted();
+    openCalls++;
     return true;
+  }
+
+  /** Notes that a call has failed, or that the dispatcher has its messages. */
+  synchronized void endCall() {
+    openCalls--;
+  }
+
+  synchronized boolean hasOpenCalls() {
+    return openCalls > 0;
   }
 
   void callAnswered() {

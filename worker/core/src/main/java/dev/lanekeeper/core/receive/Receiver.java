@@ -28,9 +28,12 @@ public interface Receiver {
    */
   default void checkConnection() {}
 
-  /** Returns whether the client keeps offsets in memory, which it will store at the broker. */
-  default boolean hasUnstoredOffsets() {
-    return false;
+  /**
+   * Returns whether a paused receiver has no receive call, message or offset left, so that it
+   * changes neither the database nor the broker until it resumes.
+   */
+  default boolean isDrained() {
+    return true;
   }
 
   /**

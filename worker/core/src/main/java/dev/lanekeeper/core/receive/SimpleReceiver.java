@@ -133,6 +133,11 @@ public final class SimpleReceiver implements Receiver {
   }
 
   @Override
+  public boolean isDrained() {
+    return !receiving.hasOpenCalls() && (dispatcher == null || dispatcher.isIdle());
+  }
+
+  @Override
   public boolean hasMessagesNearLimit() {
     return dispatcher != null && dispatcher.hasMessagesNearLimit();
   }

@@ -9,11 +9,7 @@ import dev.lanekeeper.core.store.consumer.Rule;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.TestDatabases;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.FutureTask;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -54,32 +50,6 @@ class HeartbeatTest {
 
     heartbeat.end();
     assertThat(rows()).containsExactly("stopped 0 4");
-  }
-
-  @Test
-  void heartbeatThatOverlapsTheEndOfAResumeReportsNoPause() {
-    var hasRead = new CompletableFuture<Boolean>();
-    var hasResumed = new CompletableFuture<Boolean>();
-    Supplier<Heartbeat.Status> outdated =
-        () -> {
-          Heartbeat.Status status = worker.status();
-          hasRead.complete(true);
-          hasResumed.join();
-          return status;
-        };
-    var overlapping = new FutureTask<>(() -> heartbeat.run(outdated), true);
-    worker.paused = true;
-    beat();
-
-    heartbeat.runAsReceiving(() -> {
-      new Thread(overlapping).start();
-      hasRead.join();
-      worker.paused = false;
-    });
-    hasResumed.complete(true);
-
-    assertThat(overlapping).succeedsWithin(Duration.ofMinutes(1));
-    assertThat(state(worker.id)).isEqualTo("receiving");
   }
 
   @Test

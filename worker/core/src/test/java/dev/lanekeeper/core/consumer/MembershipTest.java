@@ -1,9 +1,9 @@
 package dev.lanekeeper.core.consumer;
 
 import static dev.lanekeeper.core.receive.ScriptedWorkers.CONSUMER_GROUP;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.CoreSettings;
@@ -15,6 +15,7 @@ import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.core.settings.ConsumerSettings;
 import dev.lanekeeper.core.shared.SharedRuntime;
 import dev.lanekeeper.core.store.consumer.ConsumerPauses;
+import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.TestDatabases;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.AfterEach;
@@ -32,12 +34,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
 /**
- * The commands {@code pause} and {@code rewind} trust the workers' rows. So a worker must not work
- * while its row is missing or paused. Each test runs the worker's tasks one by one.
+ * The commands {@code pause} and {@code rewind} trust a worker's confirmation. So a worker must not
+ * work during a pause that it has confirmed, or that began before it had a row. Each test runs the
+ * worker's tasks one by one.
  */
 @ParameterizedClass
 @EachDatabase
 class MembershipTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final String POLL = "a pause";
   private static final String GATE = "the gate";
   private static final String HEARTBEAT = "other workers";
@@ -47,7 +51,6 @@ class MembershipTest {
   private final Database database;
   private final WorkerRuntime worker;
   private final ManualWorker steps;
-  private boolean secondPollHasEnded;
 
   MembershipTest(DatabaseProduct product) {
     database = TestDatabases.create(product);
@@ -71,134 +74,124 @@ class MembershipTest {
   }
 
   @Test
-  void rowIsNoLongerPausedWhenTheWorkerContinues() {
-    registerPausedAndResume();
+  void pauseIsConfirmedOnlyAfterTheLanesHaveHalted() {
+    steps.register();
+    pause();
 
-    run(POLL);
-
-    assertThat(isPaused()).isFalse();
-    assertThat(column("state")).isEqualTo("receiving");
-  }
-
-  @Test
-  void pauseThatBeginsWhileTheRowIsStillPausedKeepsTheWorkerPaused() {
-    registerPausedAndResume();
-    afterPoll(this::pause);
-
-    run(POLL);
-
-    assertThat(isPaused()).isTrue();
-    run(HEARTBEAT);
+    run(POLL, HEARTBEAT);
     assertThat(column("state")).isEqualTo("paused");
-  }
-
-  @Test
-  void pauseThatBeginsBeforeTheWorkerHasARowKeepsTheWorkerPaused() {
-    afterPoll(this::pause);
-
-    steps.register();
-
-    assertThat(isPaused()).isTrue();
-  }
-
-  @Test
-  void heartbeatDuringTheSecondPollNeitherWaitsNorReportsThePause() {
-    registerPausedAndResume();
-    afterSecondPoll(
-        () -> CompletableFuture.runAsync(() -> run(HEARTBEAT)).orTimeout(30, SECONDS).join());
-
-    run(POLL);
-
-    assertThat(secondPollHasEnded).isTrue();
-    assertThat(isPaused()).isFalse();
-    assertThat(column("state")).isEqualTo("receiving");
-  }
-
-  /**
-   * After an application has switched its pool to a copy, heartbeats can still use the original.
-   */
-  @Test
-  void pauseEndsAlthoughTheReservedConnectionStillSeesIt() {
-    assumeTrue(database.product() == DatabaseProduct.POSTGRESQL);
-    pause();
-    steps.register();
-    String original = "create temporary table consumer_pause as select * from consumer_pause";
-    worker.shared.reserved().useHandle(handle -> handle.execute(original));
-    resume();
-
-    run(POLL);
-
-    assertThat(isPaused()).isFalse();
-  }
-
-  @Test
-  void workerThatStopsDuringAPollStaysStopped() {
-    registerPausedAndResume();
-    afterPoll(worker.membership.heartbeat::end);
-
-    run(POLL);
-
-    assertThat(column("state")).isEqualTo("stopped");
-  }
-
-  @Test
-  void workerThatStopsDuringTheSecondPollStaysStopped() {
-    registerPausedAndResume();
-    afterSecondPoll(worker.membership.heartbeat::end);
-
-    run(POLL);
-    run(HEARTBEAT);
-
-    assertThat(column("state")).isEqualTo("stopped");
-  }
-
-  @Test
-  void pausedWorkerIsBusyUntilItsLanesHaveHalted() {
-    steps.register();
-    pause();
-    run(POLL);
-
-    run(HEARTBEAT);
-    assertThat(column("running")).isEqualTo("1");
-
-    run(GATE);
-    run(HEARTBEAT);
     assertThat(column("running")).isEqualTo("0");
+    assertThat(isConfirmed()).isFalse();
+
+    run(GATE, HEARTBEAT);
+    assertThat(isConfirmed()).isTrue();
   }
 
-  /** A worker that stayed paused would hide the outage of a read-only database. */
   @Test
-  void pauseEndsAlthoughTheRowCannotBeWritten() {
-    registerPausedAndResume();
-    execute("alter table worker add constraint stays_paused check (state = 'paused')");
+  void pauseIsNotConfirmedWhileAHandlerRuns() {
+    var hasStarted = new CompletableFuture<Boolean>();
+    var mayEnd = new CompletableFuture<Boolean>();
+    steps.register();
+    var handler =
+        CompletableFuture.runAsync(() ->
+            worker.runAsHandler(() -> {
+              hasStarted.complete(true);
+              mayEnd.join();
+            }));
+    assertThat(hasStarted).succeedsWithin(TIMEOUT);
+    pause();
 
+    run(POLL, GATE, HEARTBEAT);
+    boolean wasConfirmed = isConfirmed();
+    mayEnd.complete(true);
+
+    assertThat(wasConfirmed).isFalse();
+    assertThat(handler).succeedsWithin(TIMEOUT);
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> {
+          run(HEARTBEAT);
+          return isConfirmed();
+        });
+  }
+
+  @Test
+  void confirmationDoesNotCountForTheNextPause() {
+    registerPausedAndResume();
     run(POLL);
+    assertThat(isPaused()).isFalse();
+
+    pause();
 
     assertThat(column("state")).isEqualTo("paused");
-    assertThat(isPaused()).isFalse();
+    assertThat(isConfirmed()).isFalse();
+    run(POLL, GATE, HEARTBEAT);
+    assertThat(isConfirmed()).isTrue();
   }
 
   @Test
-  void pauseEndsAlthoughTheSecondPollFails() {
+  void pauseThatReplacesAnotherIsConfirmedToo() {
     registerPausedAndResume();
-    afterSecondPoll(() -> {
+    pause();
+
+    run(POLL, GATE, HEARTBEAT);
+
+    assertThat(isConfirmed()).isTrue();
+  }
+
+  @Test
+  void startingWorkerHasARowBeforeItLooksForAPause() {
+    List<String> rows = new CopyOnWriteArrayList<>();
+    afterPoll(() -> rows.add(column("count(*)")));
+
+    steps.register();
+
+    assertThat(rows).containsExactly("1");
+  }
+
+  @Test
+  void workerThatCannotLookForAPauseDoesNotStart() {
+    afterPoll(() -> {
       throw new IllegalStateException("the database does not answer");
     });
 
-    run(POLL);
+    assertThatThrownBy(steps::register).hasMessageContaining("does not answer");
+  }
+
+  @Test
+  void stoppingWorkerReportsNeitherWorkNorAConfirmation() {
+    steps.register();
+    pause();
+
+    worker.membership.heartbeat.reportStopping();
+
+    assertThat(column("running")).isEqualTo("0");
+    assertThat(isConfirmed()).isFalse();
+  }
+
+  /** On H2, a write would wait for the open transaction, such as another consumer's. */
+  @Test
+  void pauseEndsWithOnePollBesideAnOpenTransaction() {
+    registerPausedAndResume();
+    String heartbeats = column("heartbeats");
+    AtomicInteger polls = new AtomicInteger();
+    afterPoll(polls::incrementAndGet);
+
+    try (Handle handler = database.jdbi().open()) {
+      handler.useTransaction(_ -> run(POLL));
+    }
 
     assertThat(isPaused()).isFalse();
+    assertThat(polls).hasValue(1);
+    assertThat(column("heartbeats")).isEqualTo(heartbeats);
   }
 
   private void registerPausedAndResume() {
     pause();
     steps.register();
-    run(HEARTBEAT);
-    assertThat(column("state")).isEqualTo("paused");
-    resume();
-  }
-
-  private void resume() {
+    assertThat(isPaused()).isTrue();
+    run(GATE, HEARTBEAT);
+    assertThat(isConfirmed()).isTrue();
     database.jdbi().useHandle(handle -> new ConsumerPauses().end(handle, CONSUMER_GROUP));
   }
 
@@ -207,16 +200,6 @@ class MembershipTest {
         .jdbi()
         .useTransaction(handle ->
             new ConsumerPauses().begin(handle, CONSUMER_GROUP, "ada", "disk", Optional.empty()));
-  }
-
-  private void afterSecondPoll(Runnable action) {
-    AtomicInteger polls = new AtomicInteger();
-    afterPoll(() -> {
-      if (polls.incrementAndGet() == 2) {
-        action.run();
-        secondPollHasEnded = true;
-      }
-    });
   }
 
   /** Runs an action whenever the database has answered a poll. */
@@ -234,10 +217,22 @@ class MembershipTest {
             });
   }
 
-  private void run(String name) {
-    Task task =
-        worker.tasks().stream().filter(each -> each.name.equals(name)).findAny().orElseThrow();
-    task.steps.forEach(Runnable::run);
+  private void run(String... names) {
+    for (String name : names) {
+      Task task =
+          worker.tasks().stream().filter(each -> each.name.equals(name)).findAny().orElseThrow();
+      task.steps.forEach(Runnable::run);
+    }
+  }
+
+  private boolean isConfirmed() {
+    return database
+        .jdbi()
+        .withHandle(handle ->
+            new WorkerRows()
+                .list(handle, CONSUMER_GROUP)
+                .getFirst()
+                .confirms(new ConsumerPauses().current(handle, CONSUMER_GROUP).orElseThrow()));
   }
 
   private boolean isPaused() {
@@ -246,9 +241,5 @@ class MembershipTest {
 
   private String column(String name) {
     return TestDatabases.query(database.jdbi(), "select " + name + " from worker").get(0);
-  }
-
-  private void execute(String sql) {
-    database.jdbi().useHandle(handle -> handle.execute(sql));
   }
 }

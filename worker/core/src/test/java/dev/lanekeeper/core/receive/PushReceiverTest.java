@@ -2,6 +2,7 @@ package dev.lanekeeper.core.receive;
 
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.broker.PushClient;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
@@ -87,6 +88,26 @@ class PushReceiverTest {
     timer.advance(LEASE.multipliedBy(2));
 
     assertThat(consumer.calls()).hasSize(6).allMatch(call -> call.matches("change .* " + LEASE));
+  }
+
+  @Test
+  void pausedReceiverIsDrainedAfterItsLastCallsAndMessages() {
+    fixture.handlerDoes((_, _) -> {
+      releaseHandler.await();
+      return Optional.empty();
+    });
+    PushClient.Call failing = nextCall();
+    PushClient.Call last = nextCall();
+    receiver.pause();
+
+    failing.failed(new TimeoutException());
+    assertThat(receiver.isDrained()).isFalse();
+    CompletableFuture<Void> shipment = last.received(messages(1));
+    assertThat(receiver.isDrained()).isFalse();
+
+    releaseHandler.countDown();
+    assertThat(shipment).succeedsWithin(TIMEOUT);
+    await().atMost(TIMEOUT).until(receiver::isDrained);
   }
 
   /** An outage pauses the receiver before its leases are given up. */

@@ -97,6 +97,36 @@ class ReceiveLoopTest {
   }
 
   @Test
+  void pausedReceiverIsDrainedAfterItsLastCallAndMessages() throws Exception {
+    handlerOfGroupAWaits();
+    CompletableFuture<List<MessageView>> last = pauseDuringACall();
+
+    last.complete(views(sequenced("A", 1)));
+    handlerStarted.await();
+    assertThat(receiver.isDrained()).isFalse();
+
+    releaseHandler.countDown();
+    await().atMost(TIMEOUT).until(receiver::isDrained);
+    assertThat(acknowledged("accepted")).isEqualTo(1);
+  }
+
+  @Test
+  void pausedReceiverIsDrainedDuringTheBackoffAfterAFailedCall() {
+    pauseDuringACall().completeExceptionally(new IllegalStateException("the proxy is down"));
+
+    await().atMost(TIMEOUT).until(receiver::isDrained);
+  }
+
+  private CompletableFuture<List<MessageView>> pauseDuringACall() {
+    CompletableFuture<List<MessageView>> call = consumer.leavesUnanswered();
+    receiver.start(consumer.connection(() -> 1), 1, TIMEOUT);
+    await().atMost(TIMEOUT).until(() -> consumer.unusedUnanswered() == 0);
+    receiver.pause();
+    assertThat(receiver.isDrained()).isFalse();
+    return call;
+  }
+
+  @Test
   void waitingMessageIsExtendedToo() throws Exception {
     receiveTwo();
     timer.advance(LEASE.multipliedBy(3));

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.cli.consumer;
 import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.output.DurationText;
+import dev.lanekeeper.core.schedule.Deadline;
 import dev.lanekeeper.core.store.consumer.ConsumerPause;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
@@ -35,14 +36,13 @@ import picocli.CommandLine.Option;
     },
     exitCodeList = {
       "0:All workers have stopped processing.",
-      "75:A worker is still processing messages after --wait."
+      "75:A worker has not confirmed the pause after --wait."
     },
     footer = {
       "  java -jar worker.jar pause --reason \"PostgreSQL update\"",
       "  java -jar worker.jar pause --group shop --for 10m --reason \"new disk\""
     })
 public final class PauseConsumer extends ProgramCommand {
-  private static final long POLL_MILLIS = 200;
 
   @Mixin private ConsumerSelection selection = new ConsumerSelection();
   @Mixin private OperatorOptions operator = new OperatorOptions();
@@ -101,24 +101,15 @@ public final class PauseConsumer extends ProgramCommand {
       ConsumerOperations consumers = new ConsumerOperations(database.jdbi());
       List<String> names = selection.names(database);
       names.forEach(name -> consumers.pause(name, author, until));
-      List<ConsumerStatus> statuses = awaitIdle(consumers, names);
+      List<ConsumerStatus> statuses =
+          consumers.awaitPauses(names, Deadline.after(wait, System::nanoTime));
       selection.print(database, statuses, output.format());
-      return (areIdle(statuses) ? ExitCode.OK : ExitCode.TEMPORARY).code();
+      List<String> problems =
+          statuses.stream().flatMap(status -> status.whyNotPaused().stream()).toList();
+      if (!problems.isEmpty()) {
+        throw new ProgramException(ErrorCategory.TEMPORARY, String.join("; ", problems));
+      }
+      return ExitCode.OK.code();
     });
-  }
-
-  private List<ConsumerStatus> awaitIdle(ConsumerOperations consumers, List<String> names)
-      throws InterruptedException {
-    long start = System.nanoTime();
-    List<ConsumerStatus> statuses = consumers.statuses(names);
-    while (!areIdle(statuses) && System.nanoTime() - start < wait.toNanos()) {
-      Thread.sleep(POLL_MILLIS);
-      statuses = consumers.statuses(names);
-    }
-    return statuses;
-  }
-
-  private static boolean areIdle(List<ConsumerStatus> statuses) {
-    return statuses.stream().allMatch(status -> status.unpausedWorkers().isEmpty());
   }
 }

@@ -4,7 +4,10 @@ import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.core.schedule.Deadline;
 import dev.lanekeeper.core.store.consumer.TopicConsumer;
+import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
+import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.engine.internal.operate.Rewind;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
@@ -16,6 +19,7 @@ import dev.lanekeeper.worker.config.NameServerOptions;
 import dev.lanekeeper.worker.config.PointInTime;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -36,7 +40,7 @@ import picocli.CommandLine.Option;
     description = {
       "Receive messages again that a restored database does not know.",
       "",
-      "Pause the workers first. The inbox skips messages that the database knows. The rewind stops where the inbox begins."
+      "Pause the workers first; the command waits 30 s for them to confirm that. The inbox skips messages that the database knows. The rewind stops where the inbox begins."
     },
     exitCodeList = {
       "0:All messages since the start of the inbox come again.",
@@ -48,6 +52,8 @@ import picocli.CommandLine.Option;
       "  java -jar worker.jar rewind --to 14:30 --name-server ns:9876 --reason fire"
     })
 public final class RewindConsumer extends ConsumerGroupCommand {
+  private static final Duration PAUSE_TIMEOUT = Duration.ofSeconds(30);
+
   private static final String CONSEQUENCES =
       """
       A rewind repeats messages, but it cannot repair everything that a database has lost:
@@ -104,11 +110,21 @@ public final class RewindConsumer extends ConsumerGroupCommand {
   /** The planned rewind of one topic. */
   private record Part(String topic, Rewind rewind, Rewind.Plan plan) {}
 
-  private ExitCode rewind(Database database, NameServers nameServers) {
+  private ExitCode rewind(Database database, NameServers nameServers) throws InterruptedException {
+    List<TopicConsumer> topics = topics(database.reading());
+    if (!dryRun) { // Before the plans, because the offsets move until the workers have paused.
+      for (ConsumerStatus status :
+          new ConsumerOperations(database.jdbi())
+              .awaitPauses(
+                  topics.stream().map(TopicConsumer::name).toList(),
+                  Deadline.after(PAUSE_TIMEOUT, System::nanoTime))) {
+        status.requirePaused();
+      }
+    }
     try {
       // Plan all topics first, so that none is changed if another cannot be read.
       List<Part> parts = new ArrayList<>();
-      for (TopicConsumer topic : topics(database.reading())) {
+      for (TopicConsumer topic : topics) {
         Rewind rewind = new Rewind(database.jdbi(), nameServers, topic.topic(), topic.name());
         parts.add(
             new Part(

@@ -108,7 +108,8 @@ public final class Admission {
         health.advice(),
         Optional.of(own.site),
         Optional.of(own.handler),
-        health.waits());
+        health.waits(),
+        health.confirmedPause());
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.lanekeeper.core.store.consumer;
 
 import dev.lanekeeper.api.internal.JsonTrees;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -19,6 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param site where the worker writes and receives; empty until its {@link Admission} adds it
  * @param handler the worker's handlers; empty if it reports only their names
  * @param waits the oldest unfinished message that it knows; empty until the heartbeat adds it
+ * @param confirmedPause the start of the pause for which it has ended all its work
  */
 public record WorkerHealth(
     List<Condition> conditions,
@@ -27,7 +29,8 @@ public record WorkerHealth(
     Optional<String> advice,
     Optional<WorkerSite> site,
     Optional<HandlerBuild> handler,
-    Optional<WaitReport> waits) {
+    Optional<WaitReport> waits,
+    Optional<Instant> confirmedPause) {
 
   /** The state of a worker that has no problems and whose backlog is unknown. */
   public static final WorkerHealth GOOD = new WorkerHealth(List.of(), OptionalLong.empty());
@@ -45,12 +48,26 @@ public record WorkerHealth(
       OptionalLong backlog,
       Optional<ConsumerRules> rules,
       Optional<String> advice) {
-    this(conditions, backlog, rules, advice, Optional.empty(), Optional.empty(), Optional.empty());
+    this(
+        conditions,
+        backlog,
+        rules,
+        advice,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Returns a copy with a report of waiting messages. */
   public WorkerHealth with(WaitReport report) {
-    return new WorkerHealth(conditions, backlog, rules, advice, site, handler, Optional.of(report));
+    return new WorkerHealth(
+        conditions, backlog, rules, advice, site, handler, Optional.of(report), confirmedPause);
+  }
+
+  /** Returns a copy that confirms the pause with the given start, or none. */
+  public WorkerHealth confirming(Optional<Instant> pause) {
+    return new WorkerHealth(conditions, backlog, rules, advice, site, handler, waits, pause);
   }
 
   /**
@@ -72,6 +89,7 @@ public record WorkerHealth(
     site.ifPresent(known -> json.set("site", known.toJson()));
     handler.ifPresent(known -> json.set("handler", known.toJson()));
     waits.ifPresent(known -> json.set("waits", known.toJson()));
+    confirmedPause.ifPresent(since -> json.put("paused_at", since.toString()));
     return JsonTrees.ASCII.text(json);
   }
 
@@ -84,6 +102,7 @@ public record WorkerHealth(
         json.path("advice").stringValueOpt(),
         json.optional("site").map(WorkerSite::fromJson),
         json.optional("handler").map(HandlerBuild::fromJson),
-        json.optional("waits").map(waits -> WaitReport.fromJson(consumerGroup, waits)));
+        json.optional("waits").map(waits -> WaitReport.fromJson(consumerGroup, waits)),
+        json.path("paused_at").stringValueOpt().map(Instant::parse));
   }
 }

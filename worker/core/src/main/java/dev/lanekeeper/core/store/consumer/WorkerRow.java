@@ -42,6 +42,11 @@ public record WorkerRow(
         .orElseGet(() -> HandlerBuild.named(identity.handlers()));
   }
 
+  /** Returns whether the worker has seen this very pause, and has ended all its work for it. */
+  public boolean confirms(ConsumerPause pause) {
+    return health.flatMap(WorkerHealth::confirmedPause).equals(Optional.of(pause.since()));
+  }
+
   /**
    * The fixed attributes of a worker. Immutable.
    *

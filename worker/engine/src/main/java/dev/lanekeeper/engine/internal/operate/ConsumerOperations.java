@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.jdbc.SqlFailures;
 import dev.lanekeeper.core.restore.Checkpoints;
+import dev.lanekeeper.core.schedule.Deadline;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.consumer.CommitLoss;
 import dev.lanekeeper.core.store.consumer.CommitLosses;
@@ -13,6 +14,7 @@ import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.core.store.deferred.DeferredMessages;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.engine.internal.store.UnattendedMessages;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +23,8 @@ import org.jdbi.v3.core.Jdbi;
 
 /** Pauses and resumes all workers of a consumer group. Thread-safe. */
 public final class ConsumerOperations {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
   private final Jdbi jdbi;
   private final ConsumerPauses pauses = new ConsumerPauses();
   private final WorkerRows workers = new WorkerRows();
@@ -122,6 +126,27 @@ public final class ConsumerOperations {
   /** Returns the states of several consumer groups, the most urgent first. */
   public List<ConsumerStatus> statuses(List<String> consumerGroups) {
     return consumerGroups.stream().map(this::status).sorted(ConsumerStatus.WORST_FIRST).toList();
+  }
+
+  /**
+   * Waits until all live workers have confirmed the pauses of the consumer groups, or until the
+   * deadline. Does not wait for a group that is not paused.
+   *
+   * @return the last states, as {@link #statuses} returns them
+   */
+  public List<ConsumerStatus> awaitPauses(List<String> consumerGroups, Deadline deadline)
+      throws InterruptedException {
+    List<ConsumerStatus> statuses = statuses(consumerGroups);
+    while (statuses.stream().anyMatch(ConsumerOperations::isPausing)
+        && !deadline.remaining().isZero()) {
+      Thread.sleep(POLL_INTERVAL);
+      statuses = statuses(consumerGroups);
+    }
+    return statuses;
+  }
+
+  private static boolean isPausing(ConsumerStatus status) {
+    return status.pause().isPresent() && !status.unpausedWorkers().isEmpty();
   }
 
   /** Returns the state of a consumer group. */

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -66,12 +67,43 @@ public record ConsumerStatus(
 
   private static final String UNKNOWN = "The state is unknown";
 
-  /** Returns the live workers that are not paused, or are still processing messages. */
+  /** Returns the live workers that have not confirmed the current pause; all if there is none. */
   public List<WorkerRow> unpausedWorkers() {
     return workers.stream()
-        .filter(WorkerRow::isAlive)
-        .filter(worker -> worker.state() != WorkerState.PAUSED || worker.running() > 0)
+        .filter(worker -> worker.isAlive() && pause.filter(worker::confirms).isEmpty())
         .toList();
+  }
+
+  /** Returns why the consumer group may still process messages, and what to do about that. */
+  public Optional<String> whyNotPaused() {
+    List<WorkerRow> unpaused = unpausedWorkers();
+    if (unpaused.isEmpty()) {
+      return Optional.empty();
+    }
+    if (pause.isEmpty()) {
+      return Optional.of(
+          "workers of consumer group "
+              + consumerGroup
+              + " are running; pause them first with 'worker.jar pause'");
+    }
+    return Optional.of(
+        "the pause of consumer group "
+            + consumerGroup
+            + " is not confirmed by the worker on "
+            + unpaused.stream()
+                .map(WorkerRow::identity)
+                .map(worker -> worker.host() + " (process " + worker.processId() + ")")
+                .collect(Collectors.joining(" and on "))
+            + ". A worker confirms when its messages and its calls to the broker have ended, so try"
+            + " again. A worker of version 1.2.0 or older never confirms: stop it");
+  }
+
+  /** Throws {@link NotPossibleException} unless all live workers have confirmed a pause. */
+  public void requirePaused() {
+    whyNotPaused()
+        .ifPresent(reason -> {
+          throw new NotPossibleException(reason);
+        });
   }
 
   /** Returns the workers whose last heartbeat is recent enough to describe the present. */

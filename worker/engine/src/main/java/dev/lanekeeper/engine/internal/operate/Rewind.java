@@ -271,7 +271,7 @@ public final class Rewind {
    * loss of commits is marked as resolved.
    *
    * @param force whether the plan may go back further than the inbox remembers
-   * @throws NotPossibleException if a worker is still processing messages, or the plan goes back
+   * @throws NotPossibleException if a live worker has not confirmed a pause, or the plan goes back
    *     further, and {@code force} is false
    * @throws IOException if a broker is unavailable or refuses the call; the reset can safely be
    *     repeated
@@ -283,11 +283,7 @@ public final class Rewind {
   /** Resets the offsets, and runs further statements in the transaction that records the reset. */
   void run(Plan plan, Operator operator, boolean force, Consumer<Handle> finish)
       throws IOException {
-    NotPossibleException.unless(
-        new ConsumerOperations(jdbi).status(consumerGroup).unpausedWorkers().isEmpty(),
-        "workers of consumer group "
-            + consumerGroup
-            + " are running; pause them first with 'worker.jar pause'");
+    new ConsumerOperations(jdbi).status(consumerGroup).requirePaused();
     plan.retentionWarning()
         .ifPresent(warning ->
             NotPossibleException.unless(

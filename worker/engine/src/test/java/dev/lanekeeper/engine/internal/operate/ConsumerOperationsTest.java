@@ -106,14 +106,35 @@ class ConsumerOperationsTest {
         .containsExactly("host-of-runs true", "host-of-lost false");
     assertThat(status.unpausedWorkers()).hasSize(1);
 
+    operations.pause(GROUP, ADA, Optional.empty());
+    reportPaused("runs", operations.status(GROUP).pause().map(ConsumerPause::since));
+    assertThat(operations.status(GROUP).unpausedWorkers()).isEmpty();
+  }
+
+  @Test
+  void onlyAConfirmationOfTheCurrentPauseCounts() {
+    List.of("current", "earlier", "old").forEach(this::start);
+    operations.pause(GROUP, ADA, Optional.empty());
+    reportPaused("earlier", operations.status(GROUP).pause().map(ConsumerPause::since));
+    operations.pause(GROUP, ADA, Optional.empty());
+    reportPaused("current", operations.status(GROUP).pause().map(ConsumerPause::since));
+    reportPaused("old", Optional.empty());
+
+    assertThatThrownBy(operations.status(GROUP)::requirePaused)
+        .isInstanceOf(NotPossibleException.class)
+        .hasMessageContainingAll("host-of-earlier (process 17)", "host-of-old (process 17)")
+        .hasMessageNotContaining("host-of-current");
+
+    operations.resume(GROUP, ADA);
+    assertThat(operations.status(GROUP).unpausedWorkers()).hasSize(3);
+  }
+
+  private void reportPaused(String id, Optional<Instant> confirmed) {
+    WorkerHealth health = WorkerHealth.GOOD.confirming(confirmed);
     database
         .jdbi()
-        .useTransaction(handle ->
-            assertThat(
-                    workers.heartbeat(
-                        handle, GROUP, "runs", WorkerState.PAUSED, 0, WorkerHealth.GOOD, false))
-                .isTrue());
-    assertThat(operations.status(GROUP).unpausedWorkers()).isEmpty();
+        .useHandle(
+            handle -> workers.heartbeat(handle, GROUP, id, WorkerState.PAUSED, 0, health, false));
   }
 
   private void start(String id) {
