@@ -1,7 +1,6 @@
 package dev.lanekeeper.program.settings;
 
 import dev.lanekeeper.common.broker.Endpoints;
-import dev.lanekeeper.common.settings.Durations;
 import dev.lanekeeper.common.settings.Setting;
 import dev.lanekeeper.common.settings.Spelling;
 import dev.lanekeeper.common.settings.ValueType;
@@ -63,30 +62,18 @@ public final class SettingOptions {
 
   /**
    * Returns the values of a command or a mixin. Omits options that were not set, so that their
-   * defaults do not override the settings that workers have recorded in the database.
+   * defaults do not override the settings that workers have recorded in the database. A value that
+   * equals its default is a decision too, as with {@code start-from} or a key rule.
    */
   public static Map<Setting<?>, String> given(CommandSpec spec, List<Setting<?>> settings) {
     Map<Setting<?>, String> values = new HashMap<>();
     for (Setting<?> setting : settings) {
       OptionSpec option = spec.findOption(Spelling.COMMAND_LINE.of(setting.name()));
       Object value = option == null ? null : option.getValue();
-      if (option != null && value != null && isSet(option, value)) {
+      if (option != null && value != null && Settings.isGiven(option)) {
         values.put(setting, ValueType.format(value));
       }
     }
     return values;
-  }
-
-  private static boolean isSet(OptionSpec option, Object value) {
-    if (value instanceof String) {
-      // A key rule that is set to its default is an explicit change, also in the environment.
-      return Settings.isGiven(option);
-    }
-    if (value instanceof Duration time && option.defaultValue() != null) {
-      // Unlike a default, the same time from the environment must not follow other settings.
-      return Settings.isGiven(option) || !time.equals(Durations.parse(option.defaultValue()));
-    }
-    return !option.originalStringValues().isEmpty()
-        || !ValueType.format(value).equalsIgnoreCase(option.defaultValue());
   }
 }
