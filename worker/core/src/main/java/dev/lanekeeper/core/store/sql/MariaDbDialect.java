@@ -177,8 +177,7 @@ final class MariaDbDialect implements Dialect {
           1927, // ER_CONNECTION_KILLED
           1969, // ER_STATEMENT_TIMEOUT
           3024, // ER_QUERY_TIMEOUT
-          3100, // ER_RUN_HOOK_ERROR: a primary leaves its group, or a transaction is too large for
-          // it
+          3100, // ER_RUN_HOOK_ERROR: a primary leaves, or a transaction is too large
           4031 -> // ER_CLIENT_INTERACTION_TIMEOUT
           Optional.of(EnvironmentFailure.TIMEOUT);
       case 1412, // ER_TABLE_DEF_CHANGED
