@@ -15,7 +15,9 @@ import dev.lanekeeper.core.schedule.TimeSource;
 import dev.lanekeeper.core.settings.ConsumerSettings;
 import dev.lanekeeper.core.shared.SharedRuntime;
 import dev.lanekeeper.core.store.consumer.ConsumerPauses;
+import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
+import dev.lanekeeper.core.store.consumer.WorkerState;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.TestDatabases;
@@ -45,9 +47,11 @@ class MembershipTest {
   private static final String POLL = "a pause";
   private static final String GATE = "the gate";
   private static final String HEARTBEAT = "other workers";
+  private static final String OTHER_WORKER = "other";
 
   private final SharedRuntime shared = new SharedRuntime(TimeSource.SYSTEM);
   private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
+  private final ScriptedConsumer broker = new ScriptedConsumer();
   private final Database database;
   private final WorkerRuntime worker;
   private final ManualWorker steps;
@@ -58,7 +62,7 @@ class MembershipTest {
         ScriptedWorkers.create(
             database,
             shared,
-            new ScriptedConsumer(),
+            broker,
             new ConsumerSettings(Map.of()).withDefault(CoreSettings.CONCURRENCY, 2),
             (_, _) -> Optional.empty(),
             fatal::add);
@@ -107,12 +111,35 @@ class MembershipTest {
 
     assertThat(wasConfirmed).isFalse();
     assertThat(handler).succeedsWithin(TIMEOUT);
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> {
-          run(HEARTBEAT);
-          return isConfirmed();
-        });
+    awaitConfirmation();
+  }
+
+  @Test
+  void pauseIsNotConfirmedWhileAReceiveCallIsOpen() {
+    var call = broker.leavesUnanswered();
+    steps.register();
+    run(GATE);
+    await().atMost(TIMEOUT).until(() -> broker.unusedUnanswered() == 0);
+    pause();
+
+    run(POLL, GATE, HEARTBEAT);
+    assertThat(isConfirmed()).isFalse();
+
+    call.complete(List.of());
+    awaitConfirmation();
+  }
+
+  @Test
+  void workerThatWaitsForOtherRulesConfirmsAPause() {
+    steps.register();
+    addWorkerOfAnotherTopic();
+    run(HEARTBEAT);
+    pause();
+
+    run(POLL, GATE, HEARTBEAT);
+
+    assertThat(worker.member().gate().has(Hindrance.NOT_ADMITTED)).isTrue();
+    assertThat(isConfirmed()).isTrue();
   }
 
   @Test
@@ -225,12 +252,34 @@ class MembershipTest {
     }
   }
 
+  private void addWorkerOfAnotherTopic() {
+    var rows = new WorkerRows();
+    var other =
+        new WorkerRow.Identity(CONSUMER_GROUP, "other", "app-7", 17, "1.2.0", "simple", List.of());
+    database
+        .jdbi()
+        .useTransaction(handle -> {
+          var health = rows.list(handle, CONSUMER_GROUP).getFirst().health().orElseThrow();
+          rows.insert(handle, OTHER_WORKER, other, WorkerState.RECEIVING);
+          rows.reportHealth(handle, CONSUMER_GROUP, OTHER_WORKER, health);
+        });
+  }
+
+  private void awaitConfirmation() {
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> {
+          run(HEARTBEAT);
+          return isConfirmed();
+        });
+  }
+
   private boolean isConfirmed() {
     return database
         .jdbi()
         .withHandle(handle ->
             new WorkerRows()
-                .list(handle, CONSUMER_GROUP)
+                .others(handle, CONSUMER_GROUP, OTHER_WORKER)
                 .getFirst()
                 .confirms(new ConsumerPauses().current(handle, CONSUMER_GROUP).orElseThrow()));
   }

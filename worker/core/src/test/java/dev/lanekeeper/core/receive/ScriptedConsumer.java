@@ -73,14 +73,14 @@ public final class ScriptedConsumer implements SimpleConsumer {
   }
 
   /** Leaves the next receive call pending until the test completes the returned future. */
-  synchronized CompletableFuture<List<MessageView>> leavesUnanswered() {
+  public synchronized CompletableFuture<List<MessageView>> leavesUnanswered() {
     CompletableFuture<List<MessageView>> receive = new CompletableFuture<>();
     unanswered.add(receive);
     return receive;
   }
 
   /** Returns how many results of {@link #leavesUnanswered} no receive call has taken yet. */
-  synchronized int unusedUnanswered() {
+  public synchronized int unusedUnanswered() {
     return unanswered.size();
   }
 
