@@ -320,7 +320,8 @@ public final class WorkerRuntime {
         brokerChecks.brokers,
         brokerChecks::backlog,
         brokerChecks::unreadQueues,
-        lanes::reachedDeferralLimit,
+        () ->
+            processing.deferrals().reachedLimit(consumer.settings().get(CoreSettings.MAX_DEFERRED)),
         processing.watchdog(),
         monitoring.advice);
   }

@@ -7,7 +7,6 @@ import dev.lanekeeper.core.process.Deferrals;
 import dev.lanekeeper.core.process.Envelope;
 import dev.lanekeeper.core.process.Processing;
 import dev.lanekeeper.core.store.GroupKey;
-import dev.lanekeeper.core.store.consumer.Condition;
 import dev.lanekeeper.core.store.deferred.DeferredGroup;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -180,11 +179,6 @@ public final class LaneScheduler {
    */
   public void drain(GroupKey key) {
     lanes.open(key, LaneTask.Load.HELD);
-  }
-
-  /** Describes the limit that keeps further messages from being deferred, if one is reached. */
-  public Optional<Condition> reachedDeferralLimit() {
-    return processing.deferrals().reachedLimit(settings.maxDeferred());
   }
 
   /**
