@@ -45,13 +45,14 @@ record ConnectionLosses(Jdbi jdbi, Dialect dialect) {
       return failure;
     }
     String name = "message " + message.messageId() + " of group " + message.messageGroup();
-    if (message.body().length + STATEMENT_OVERHEAD_BYTES > maxPacket) {
+    long size = escapedSize(message.body());
+    if (size + STATEMENT_OVERHEAD_BYTES > maxPacket) {
       return new LostConnectionException(
           String.format(
               Locale.ROOT,
-              "%s has %d bytes, too many for max_allowed_packet = %d; raise it on the server",
+              "%s needs up to %d bytes, too many for max_allowed_packet = %d; raise it on the server",
               name,
-              message.body().length,
+              size,
               maxPacket),
           failure,
           true);
@@ -63,5 +64,16 @@ record ConnectionLosses(Jdbi jdbi, Dialect dialect) {
             : ", and not for the first time; " + StoredAdvice.SESSION_LIMITS;
     return new LostConnectionException(
         name + " lost its connection although the database is reachable" + cause, failure, false);
+  }
+
+  /** Returns the size of a body in a statement that the driver prepares itself, by default. */
+  private static long escapedSize(byte[] body) {
+    long size = body.length;
+    for (byte next : body) {
+      if (next == '"' || next == '\'' || next == '\\' || next == 0) {
+        size++;
+      }
+    }
+    return size;
   }
 }
