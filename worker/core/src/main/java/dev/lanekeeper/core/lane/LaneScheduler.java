@@ -121,6 +121,11 @@ public final class LaneScheduler {
     return crashDetection.delivered(key, raw, hasLease, past);
   }
 
+  /** Returns whether a body may be parsed before it has an envelope. Needs its own transactions. */
+  public boolean isReadable(RawMessage delivered) {
+    return processing.largeBodies().isReadable(delivered);
+  }
+
   /** Returns the envelope of a message that another worker may have received before. */
   public Envelope envelope(RawMessage delivered, BooleanSupplier hasLease) {
     return envelope(delivered, hasLease, CrashDetection.Past.UNKNOWN);

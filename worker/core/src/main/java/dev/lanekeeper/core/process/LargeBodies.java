@@ -55,14 +55,34 @@ public final class LargeBodies {
     return mark.isEmpty() ? raw : raw.withBody(CompressedBodies.compress(raw.body()), mark);
   }
 
+  /**
+   * Returns whether a body may be parsed before it is admitted. A body without attempts keeps their
+   * count, so that {@link #admit} withholds it without a further crash.
+   */
+  public boolean isReadable(RawMessage raw) {
+    return raw.mark().isPresent()
+        || (raw.body().length <= rules.maxBodyBytes()
+            && fitsHeap(raw, /* getsOneAttempt= */ false));
+  }
+
   /** Returns the mark with which a body must be withheld, if any. */
   private Optional<String> obstacle(RawMessage raw, boolean getsOneAttempt) {
     if (raw.body().length > rules.maxBodyBytes()) {
       return Optional.of(CompressedBodies.TOO_LARGE);
     }
-    return raw.body().length <= BodyLimits.harmless() || tryDecode(raw, getsOneAttempt)
-        ? Optional.empty()
-        : Optional.of(CompressedBodies.EXHAUSTS_HEAP);
+    if (fitsHeap(raw, getsOneAttempt)) {
+      return Optional.empty();
+    }
+    write(attemptsOf(raw)::delete);
+    return Optional.of(CompressedBodies.EXHAUSTS_HEAP);
+  }
+
+  private boolean fitsHeap(RawMessage raw, boolean getsOneAttempt) {
+    return raw.body().length <= BodyLimits.harmless() || tryDecode(raw, getsOneAttempt);
+  }
+
+  private DecodingAttempts attemptsOf(RawMessage raw) {
+    return new DecodingAttempts(rules.consumerGroup(), raw.messageId());
   }
 
   /**
@@ -70,7 +90,7 @@ public final class LargeBodies {
    * attempt left. Runs one at a time, so that a crash counts against no other large message.
    */
   private synchronized boolean tryDecode(RawMessage raw, boolean getsOneAttempt) {
-    DecodingAttempts attempts = new DecodingAttempts(rules.consumerGroup(), raw.messageId());
+    DecodingAttempts attempts = attemptsOf(raw);
     int crashes = crashes(attempts);
     // As with a handler, the first crash of a delivered message uses no attempt.
     boolean mayStart =
@@ -86,8 +106,8 @@ public final class LargeBodies {
       } finally {
         suspects.leave(attempts);
       }
+      write(attempts::delete);
     }
-    write(attempts::delete);
     return mayStart;
   }
 

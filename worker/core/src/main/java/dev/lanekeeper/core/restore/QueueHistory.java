@@ -2,6 +2,7 @@ package dev.lanekeeper.core.restore;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.common.jdbc.Rows;
+import dev.lanekeeper.core.message.BodyLimits;
 import dev.lanekeeper.core.message.Decoder;
 import dev.lanekeeper.core.message.QueueOffset;
 import dev.lanekeeper.core.message.RawMessage;
@@ -127,9 +128,14 @@ public record QueueHistory(Jdbi jdbi, LossGuard guard, Decoder decoder, Consumer
     }
   }
 
-  /** Returns whether the inbox has this message, at the offset at which the broker has it now. */
+  /**
+   * Returns whether the inbox certainly has this message, at the offset at which the broker has it
+   * now. A large body is not parsed, because a crash would use no attempt here.
+   */
   public boolean isRecorded(RawMessage message) {
-
+    if (message.body().length > BodyLimits.harmless()) {
+      return false;
+    }
     DedupKey key = decoder.decode(decoder.grouped(message)).message().dedupKey();
     return jdbi.withHandle(
         handle -> guard.settings().settledOffsets().isInInbox(handle, key, message));

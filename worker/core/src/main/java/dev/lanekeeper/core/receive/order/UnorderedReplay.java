@@ -153,7 +153,9 @@ public final class UnorderedReplay implements Runnable {
     }
     List<Entry> stored =
         jdbi.inTransaction(handle -> order.messages().first(handle, position.queue()));
-    List<Ready> ready = jdbi.inTransaction(handle -> takeReady(handle, stored, wait));
+    List<Entry> readable =
+        stored.stream().filter(entry -> lanes.isReadable(entry.message())).toList();
+    List<Ready> ready = jdbi.inTransaction(handle -> takeReady(handle, stored, readable, wait));
     if (!ready.isEmpty()) {
       submit(position.queue(), ready);
     } else if (!stored.isEmpty()
@@ -174,7 +176,8 @@ public final class UnorderedReplay implements Runnable {
                 : new Wait(before.startedAt(), current.nextOffset(), now));
   }
 
-  private List<Ready> takeReady(Handle handle, List<Entry> stored, Wait wait) {
+  private List<Ready> takeReady(
+      Handle handle, List<Entry> stored, List<Entry> readable, Wait wait) {
     List<Ready> ready = new ArrayList<>();
     long nextOffset = wait.nextOffset();
     for (Entry entry : stored) {
@@ -186,7 +189,9 @@ public final class UnorderedReplay implements Runnable {
           entry.offset() > nextOffset && !hasElapsed(GRACE_PERIOD, wait.advancedAt());
       if (isNext || entry.status() == Status.RELEASED) {
         nextOffset = Math.max(nextOffset, entry.offset() + 1);
-      } else if (gapMayClose || !exemption.appliesTo(handle, entry.message())) {
+      } else if (gapMayClose
+          || !readable.contains(entry)
+          || !exemption.appliesTo(handle, entry.message())) {
         break;
       }
       order.messages().countDelivery(handle, entry);

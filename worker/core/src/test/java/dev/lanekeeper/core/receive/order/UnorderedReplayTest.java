@@ -9,10 +9,12 @@ import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.lane.LaneScheduler;
 import dev.lanekeeper.core.lane.LaneSettings;
+import dev.lanekeeper.core.message.BodyLimits;
 import dev.lanekeeper.core.message.Decoder;
 import dev.lanekeeper.core.message.KeyRules;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.core.store.inbox.DecodingAttempts;
 import dev.lanekeeper.core.store.queue.QueueKey;
 import dev.lanekeeper.core.store.queue.UnorderedMessages.Entry;
 import dev.lanekeeper.core.telemetry.BrokerEvents;
@@ -189,6 +191,35 @@ class UnorderedReplayTest {
 
       assertThat(workers.applied()).containsExactly("1");
     }
+  }
+
+  @Test
+  void largeBodyBehindAGapIsOnlyReadWhileItHasAttempts() throws Exception {
+    RawMessage fits = large(Messages.sequenced("A", 1));
+    RawMessage crashes = large(Messages.sequenced("A", 2));
+    try (Workers workers = new Workers(DatabaseProduct.POSTGRESQL)) {
+      workers.fixture.setMaxBodyBytes(Long.MAX_VALUE);
+      DecodingAttempts attempts = new DecodingAttempts(CONSUMER_GROUP, crashes.messageId());
+      for (int i = 0; i <= ProcessingFixture.MAX_ATTEMPTS; i++) {
+        workers.fixture.database().jdbi().useHandle(attempts::start);
+      }
+      workers.first.store(
+          List.of(Entry.of(handle(70, false), fits), Entry.of(handle(80, false), crashes)));
+      workers.runUntil(() -> !workers.applied().isEmpty() && !workers.pauses().isEmpty());
+
+      workers.execute("update unordered_message set status = 'released'");
+      workers.drain();
+      assertThat(workers.applied()).containsExactly("1");
+      assertThat(workers.fixture.query("select last_error from held_message"))
+          .singleElement()
+          .asString()
+          .contains("raise the heap");
+    }
+  }
+
+  private static RawMessage large(RawMessage message) {
+    return Messages.with(message, "CE_contenttype", "text/plain")
+        .withBody(new byte[(int) BodyLimits.harmless() + 1]);
   }
 
   @Test

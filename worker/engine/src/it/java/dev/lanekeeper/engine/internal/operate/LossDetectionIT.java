@@ -11,6 +11,7 @@ import dev.lanekeeper.core.config.Mode;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.config.OnLostCommits;
 import dev.lanekeeper.core.config.StartFrom;
+import dev.lanekeeper.core.message.BodyLimits;
 import dev.lanekeeper.core.message.QueueOffset;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.Deferrals;
@@ -50,6 +51,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -540,6 +542,25 @@ class LossDetectionIT {
     worker.guard.delivered(new QueueOffset(QUEUE, 4), SENT);
     worker.tick();
     assertThat(loss().evidence()).contains("offset 2 is not recorded");
+  }
+
+  /** Parsing it could crash the worker, and that would use no attempt. */
+  @Test
+  void searchForLostMessagesParsesNoLargeBody() {
+    mode = Mode.PULL;
+    Worker worker = new Worker();
+    RawMessage small = message("first", 0);
+    worker.fixture.process(small);
+    QueueHistory history =
+        new QueueHistory(
+            database.database().jdbi(),
+            worker.guard,
+            database.processing().processor().decoder(),
+            new ConsumerListener() {});
+    String body = '"' + "x".repeat((int) BodyLimits.harmless()) + '"';
+
+    assertThat(history.isRecorded(small)).isTrue();
+    assertThat(history.isRecorded(small.withBody(body.getBytes(StandardCharsets.UTF_8)))).isFalse();
   }
 
   @Test
