@@ -82,7 +82,11 @@ public final class FailureRun {
 
   /** Ends the run. */
   void applied(Source source) {
-    wasClearedByRedrive = source.getsOneAttempt() && (wasClearedByRedrive || isInDoubt());
+    if (!source.getsOneAttempt()) {
+      wasClearedByRedrive = false;
+    } else if (isInDoubt()) {
+      wasClearedByRedrive = true;
+    }
     hasApplied = true;
     if (failures > 0) {
       end();

@@ -67,14 +67,35 @@ public final class RedriveSchedule {
   /**
    * An SQL condition on a parked group ({@code known}) and its {@code item} in a {@code request}.
    * It matches if an operator's redrive is open or was stopped, or has ended before it reached the
-   * group. Only an operator then redrives the group, for as long as it stays parked.
+   * group. Only an operator then redrives the group, for as long as it stays parked. A failure in
+   * that redrive renews {@code changed_at}, so an older held message shows the same instead.
    */
-  public static final String IS_LEFT_TO_OPERATOR =
+  private static final String IS_LEFT_TO_OPERATOR =
       """
-       request.kind = 'redrive' and request.created_at >= known.changed_at
+       request.kind = 'redrive'
+         and (request.created_at >= known.changed_at
+              or (item.status = 'failed'
+                  and exists (select 1
+                                from held_message older
+                               where older.consumer_group = known.consumer_group
+                                 and older.topic = known.topic and older.message_group = known.name
+                                 and older.status = 'held' and older.held_at <= request.created_at)))
          and (request.state in ('new', 'started', 'stopped')
               or (request.state <> 'withdrawn' and coalesce(item.status, 'stopped') = 'stopped'))
       """;
+
+  /** An SQL condition on a {@code request} that still prevents an automatic redrive. */
+  public static final String KEEPS_GROUP_PARKED =
+      """
+       exists (select 1
+                 from request_item item
+                 join message_group known
+                   on known.topic = item.topic and known.name = item.message_group
+                where item.request_id = request.id
+                  and known.consumer_group = :consumer_group and known.state = 'parked' and
+      """
+          + IS_LEFT_TO_OPERATOR
+          + ")\n";
 
   private static final String ITEMS_OF_GROUP =
       """
@@ -275,7 +296,7 @@ public final class RedriveSchedule {
     Rows.of(query.setFetchSize(GroupHeads.FETCH_SIZE), Candidate.class).forEach(reader);
   }
 
-  /** Returns whether {@link #IS_LEFT_TO_OPERATOR} matches a parked group. */
+  /** Returns whether an operator's open or unfinished redrive covers a parked group. */
   public boolean isLeftToOperator(Handle handle, GroupKey key) {
     return Columns.bindGroup(handle.createQuery(ONE_LEFT_TO_OPERATOR), key)
         .mapTo(Integer.class)

@@ -303,6 +303,9 @@ class RecoveryRedrivesIT {
     runBadRelease();
     store("G0");
     execute("update operator_request set state = '" + state + "'");
+    if ("failed".equals(status)) {
+      fixture.redrive("G0");
+    }
     if (status != null) {
       execute("update request_item set status = '" + status + "'");
     }

@@ -78,18 +78,9 @@ record RequestRows(String consumerGroup) {
          and not (
       """
           + PendingWork.IS_OPEN_REQUEST
-          + """
-             )
-             and not exists (select 1
-                               from request_item item
-                               join message_group known
-                                 on known.topic = item.topic and known.name = item.message_group
-                              where item.request_id = request.id
-                                and known.consumer_group = :consumer_group
-                                and known.state = 'parked' and
-          """
-          + RedriveSchedule.IS_LEFT_TO_OPERATOR
-          + ") fetch first 5 rows only";
+          + ") and not"
+          + RedriveSchedule.KEEPS_GROUP_PARKED
+          + "fetch first 5 rows only";
   private static final String DELETE_ITEMS = "delete from request_item where request_id = :id";
   private static final String DELETE = "delete from operator_request where id = :id";
 
