@@ -72,7 +72,7 @@ class ClocksTest {
               "dev.lanekeeper.worker.cli.consumer.RewindConsumer",
               "a person's time of day is that of this machine"),
           Map.entry(
-              "dev.lanekeeper.worker.cli.ResyncOutbox",
+              "dev.lanekeeper.worker.cli.RestoredOutboxCommand",
               "a person's time of day is that of this machine"));
 
   @ArchTest

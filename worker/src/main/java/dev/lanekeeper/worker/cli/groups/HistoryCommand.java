@@ -48,8 +48,7 @@ import tools.jackson.databind.node.ObjectNode;
     },
     footer = {
       "  java -jar worker.jar history order-17",
-      "  java -jar worker.jar history order-17 --since 6d --bodies --output json",
-      "  java -jar worker.jar history --repeats --since 1d"
+      "  java -jar worker.jar history order-17 --since 6d --bodies --output json"
     })
 public final class HistoryCommand extends ConsumerGroupCommand {
   private static final int MAX_ROWS = 1_000_000;
