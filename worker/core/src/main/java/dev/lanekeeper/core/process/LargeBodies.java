@@ -123,7 +123,7 @@ public final class LargeBodies {
   /** Ignores an outage, which the message's own transaction reports and waits for. */
   private void write(Consumer<Handle> change) {
     try {
-      MessageTransaction.run(scope.jdbi(), change::accept);
+      MessageTransaction.run(scope.jdbi(), change);
     } catch (RuntimeException unavailable) {
       log.debug("cannot record an attempt to decode a message", unavailable);
     }
