@@ -41,15 +41,15 @@ final class ReplayAction implements ItemAction {
     return new DeadLetters(jdbi)
         .find(item.group().consumerGroup(), item.group().topic(), item.target())
         .map(letter -> replay(item, slot, letter))
-        .orElseGet(() -> failed(item, "not applied: it is not a dead letter any more"));
+        .orElseGet(() -> failed("not applied: it is not a dead letter any more"));
   }
 
   private StepResult replay(ClaimedItem item, HandlerSlot slot, DeadLetters.DeadLetter letter) {
     if (letter.isReplaced()) {
-      return failed(item, "not applied: a corrected message took its place");
+      return failed("not applied: a corrected message took its place");
     }
     if (letter.discarded().isPresent()) {
-      return failed(item, "not applied: " + letter.discarded().get().author() + " discarded it");
+      return failed("not applied: " + letter.discarded().get().author() + " discarded it");
     }
     jdbi.useTransaction(handle -> item.start(handle, OptionalLong.empty()));
     try {
@@ -64,25 +64,26 @@ final class ReplayAction implements ItemAction {
               });
       return isApplied
           ? APPLIED
-          : failed(
-              item, "not applied: another message with the same dedup key was already applied");
+          : failed("not applied: another message with the same dedup key was already applied");
     } catch (JdbiException | ProgramException unavailable) {
-      recordFailure(item);
       throw unavailable;
     } catch (Exception failure) {
       return failure instanceof Outcome.TriedElsewhereException
               || (item.isResumed() && failure instanceof ClaimedEffectException)
           ? new Continue(CLAIM_POLL_INTERVAL)
-          : failed(item, "failed: " + ErrorText.brief(failure));
+          : failed("failed: " + ErrorText.brief(failure));
     }
   }
 
-  private Finished failed(ClaimedItem item, String detail) {
-    recordFailure(item);
+  private static Finished failed(String detail) {
     return new Finished(ItemOutcome.failed(detail));
   }
 
-  private void recordFailure(ClaimedItem item) {
+  @Override
+  public void finished(ClaimedItem item, ItemOutcome outcome) {
+    if (outcome.isDone() || outcome.status() == ItemOutcome.Status.STOPPED) {
+      return;
+    }
     // A commit can have succeeded although its connection has failed.
     jdbi.useTransaction(handle -> {
       if (!item.hasStoredProgress(handle)) {
