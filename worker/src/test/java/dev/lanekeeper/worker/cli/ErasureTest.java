@@ -106,11 +106,11 @@ class ErasureTest {
   void personWhoIsNotAGroupIsErasedByContent() throws IOException {
     redriveAndDiscard();
     runExample(0);
-    String order = "{\"customer\":\"C-1\",\"name\":\"" + NAME + "\"}";
+    String order = "{\"customer\":\"C_1\",\"name\":\"" + NAME + "\"}";
     fixture.handlerDoes((_, _) -> Optional.of("booked for " + NAME));
     fixture.process(sequenced("market", 1, order));
     fixture.handlerDoes((_, _) -> Optional.empty());
-    fixture.process(sequenced("market", 2, "{\"customer\":\"C-10\"}"));
+    fixture.process(sequenced("market", 2, "{\"buyer\":\"C_10\",\"seller\":\"CX1\"}"));
     fixture.handlerDoes((_, _) -> {
       throw new IllegalStateException(NAME + " has no funds");
     });
@@ -123,19 +123,19 @@ class ErasureTest {
                 "insert into outbox (topic, message_group, sequence, source, event_id, type, body,"
                     + " sent_at) values ('trades', 'T-1', 1, '/', '1', 'trade', ?, current_timestamp)",
                 (Object) order.getBytes(UTF_8)));
-    String waiting = example(1).replace(";", "");
+    String waiting = example(1).replace("C-1", "C_1").replace(";", "");
     assertThat(fixture.query(waiting)).containsExactly("market");
     succeed("groups", "skip-head", "market", "--reason=erasure");
     succeed("dead-letters", "discard", "market/1", "--reason=erasure");
     assertThat(fixture.query(waiting)).isEmpty();
     assertThat(tablesWithTheName()).contains("inbox", "held_message", "group_history", "outbox");
 
-    runExample(2);
+    example(2).replace("C-1", "C_1").lines().forEach(fixture::execute);
 
     assertThat(fixture.process(sequenced("market", 1, order)))
         .isInstanceOf(Outcome.Duplicate.class);
     assertThat(tablesWithTheName()).isEmpty();
-    assertThat(content("inbox")).contains("C-10");
+    assertThat(content("inbox")).contains("C_10", "CX1");
   }
 
   private static String example(int index) throws IOException {
