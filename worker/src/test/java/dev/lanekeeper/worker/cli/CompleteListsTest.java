@@ -12,6 +12,7 @@ import dev.lanekeeper.core.store.group.FirstSequence;
 import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.held.HeldStatus;
 import dev.lanekeeper.core.store.held.Reason;
+import dev.lanekeeper.engine.internal.store.DeadLetterSummary;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.ManyRows;
@@ -50,6 +51,18 @@ class CompleteListsTest {
     assertThat(exported).map(letter -> letter.path("name").asString()).isEqualTo(names);
     assertThat(exported.get(MANY - 1).toString())
         .contains("second line", "\"body_base64\":\"e30=\"");
+  }
+
+  @Test
+  void newestDeadLettersOfOneTimeAreInReverseOrder() {
+    rows.inGroupA(5, HeldStatus.DEAD, Reason.REJECTED);
+    fixture.execute("update held_message set held_at = current_timestamp");
+
+    assertThat(
+            DeadLetterSummary.newest(
+                fixture.database().jdbi(), ProcessingFixture.CONSUMER_GROUP, 3))
+        .map(DeadLetterSummary::name)
+        .containsExactly("A/5", "A/4", "A/3");
   }
 
   @Test
