@@ -16,6 +16,7 @@ class EchoListener {
 
   @LaneHandler("echo")
   void on(Step step) {
+    step.requireDateAsSent();
     mapper.insert("outbox", step, TestService.PID);
   }
 }

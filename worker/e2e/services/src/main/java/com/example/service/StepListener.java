@@ -30,6 +30,7 @@ class StepListener {
 
   @LaneHandler("step")
   void on(Step step, Message message) throws InterruptedException {
+    step.requireDateAsSent();
     steps.record(step);
     outbox.send(message.topic() + "-echo", step.customer(), "echo", step);
     while (step.number()
