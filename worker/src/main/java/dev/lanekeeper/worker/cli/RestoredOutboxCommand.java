@@ -48,7 +48,7 @@ abstract class RestoredOutboxCommand extends ProgramCommand {
       required = true,
       converter = PointInTime.Converter.class,
       description =
-          "A time before the backup began, such as 02:30 or 2026-05-02T02:30Z. The topic is read from then on. An earlier time only takes longer.")
+          "A time before the backup began, such as 02:30 or 2026-05-02T02:30Z. The topic is read from then on. For a resync, an earlier time only takes longer.")
   private @Nullable PointInTime since;
 
   @Mixin private NameServerOptions nameServerOptions = new NameServerOptions();
