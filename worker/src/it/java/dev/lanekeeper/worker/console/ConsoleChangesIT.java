@@ -4,10 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.AriaRole;
-import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.engine.internal.operate.ExpectedHead;
 import dev.lanekeeper.engine.internal.operate.GroupOperations;
@@ -16,38 +13,20 @@ import dev.lanekeeper.engine.internal.operate.SkipHeadAction;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.config.Login.Grant;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Operators sign in and change groups in a browser. */
-class ConsoleChangesIT {
-  private static final String TOKEN = "correct-horse-battery-staple";
-
-  @AutoClose private static StuckShop shop;
-
-  @AutoClose private Tab tab;
-  private Page page;
-
+class ConsoleChangesIT extends ShopInBrowser {
   @BeforeAll
-  static void start() {
-    shop =
-        new StuckShop(
-            DatabaseProduct.H2, Optional.of(Login.withToken(TOKEN, Grant.READING_AND_CHANGES)));
+  static void loseACall() {
     shop.parkWithUnknownEffect("order-400");
-  }
-
-  @BeforeEach
-  void open() {
-    tab = new Tab(shop.url());
-    page = tab.page();
   }
 
   @Test
   void operatorSkipsTheHeadOfAGroupWithoutAReload() {
+    page.context().clearCookies();
     page.navigate(shop.url() + "sign-in#" + TOKEN);
     page.getByLabel("Your name").fill("grace");
     page.keyboard().press("Enter");
@@ -84,7 +63,6 @@ class ConsoleChangesIT {
 
   @Test
   void headOfAParkedGroupIsFoundAndCorrected() {
-    tab.signIn(TOKEN);
     page.navigate(shop.url());
     page.getByText("order-200").click();
     page.getByText("Correct the first message").click();
@@ -129,7 +107,6 @@ class ConsoleChangesIT {
 
   @Test
   void resultOfALostCallIsRecorded() {
-    tab.signIn(TOKEN);
     page.navigate(group("order-400"));
     page.getByText("Open the effect").click();
     assertThat(page.locator(".body")).containsText("12.50");
@@ -148,7 +125,6 @@ class ConsoleChangesIT {
             ProcessingFixture.key("order-104"),
             new SkipHeadAction(ExpectedHead.ANY),
             new Operator("ada", "broken"));
-    tab.signIn(TOKEN);
     page.navigate(shop.url() + "dead-letter?topic=test&name=order-104%2F1");
     shop.fixture().handlerFails();
     page.getByText("Replay", new Page.GetByTextOptions().setExact(true)).click();
@@ -163,7 +139,6 @@ class ConsoleChangesIT {
 
   @Test
   void deadLetterIsDiscarded() {
-    tab.signIn(TOKEN);
     page.navigate(shop.url() + "dead-letters");
     page.getByText("order-300/1").click();
     page.getByText("Discard", new Page.GetByTextOptions().setExact(true)).click();
@@ -175,7 +150,6 @@ class ConsoleChangesIT {
 
   @Test
   void allWorkersArePausedAndResumed() {
-    tab.signIn(TOKEN);
     page.navigate(shop.url());
     page.getByText("Pause all workers").click();
     page.getByLabel("Continue after").fill("soon");
@@ -196,7 +170,6 @@ class ConsoleChangesIT {
 
   @Test
   void refusalIsShownNextToTheForm() {
-    tab.signIn(TOKEN);
     page.navigate(group("order-103"));
     new GroupOperations(shop.fixture().database().jdbi())
         .execute(
@@ -218,9 +191,5 @@ class ConsoleChangesIT {
 
   private static String group(String name) {
     return shop.url() + "group?topic=test&name=" + name;
-  }
-
-  private Locator button(String name) {
-    return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
   }
 }

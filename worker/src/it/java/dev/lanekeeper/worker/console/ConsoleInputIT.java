@@ -5,41 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.AriaRole;
-import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.worker.config.Login;
-import dev.lanekeeper.worker.config.Login.Grant;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Neither a refresh nor an error loses what an operator has entered. */
-class ConsoleInputIT {
-  private static final String TOKEN = "correct-horse-battery-staple";
-
-  @AutoClose private static StuckShop shop;
-  @AutoClose private Tab tab;
-  private Page page;
-
-  @BeforeAll
-  static void start() {
-    shop =
-        new StuckShop(
-            DatabaseProduct.H2, Optional.of(Login.withToken(TOKEN, Grant.READING_AND_CHANGES)));
-  }
-
-  @BeforeEach
-  void open() {
-    tab = new Tab(shop.url());
-    page = tab.page();
-    tab.signIn(TOKEN);
-  }
-
+class ConsoleInputIT extends ShopInBrowser {
   @Test
   void typedFilterSurvivesARefresh() {
     page.navigate(shop.url() + "groups");
@@ -140,9 +112,5 @@ class ConsoleInputIT {
 
   private Locator filter(String name) {
     return page.locator(".filters [name=" + name + "]");
-  }
-
-  private Locator button(String name) {
-    return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
   }
 }

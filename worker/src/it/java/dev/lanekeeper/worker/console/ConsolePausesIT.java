@@ -3,47 +3,19 @@ package dev.lanekeeper.worker.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.AriaRole;
-import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.testing.ProcessingFixture;
-import dev.lanekeeper.worker.config.Login;
-import dev.lanekeeper.worker.config.Login.Grant;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pages and forms show the real state during and after a pause. */
-class ConsolePausesIT {
-  private static final String TOKEN = "correct-horse-battery-staple";
-
-  @AutoClose private static StuckShop shop;
-  @AutoClose private Tab tab;
-  private Page page;
-
-  @BeforeAll
-  static void start() {
-    shop =
-        new StuckShop(
-            DatabaseProduct.H2, Optional.of(Login.withToken(TOKEN, Grant.READING_AND_CHANGES)));
-  }
-
-  @BeforeEach
-  void open() {
-    tab = new Tab(shop.url());
-    page = tab.page();
-    tab.signIn(TOKEN);
-  }
-
+class ConsolePausesIT extends ShopInBrowser {
   @AfterEach
   void resume() {
     shop.fixture().execute("delete from consumer_pause");
@@ -142,9 +114,5 @@ class ConsolePausesIT {
   private static void adaPauses() {
     new ConsumerOperations(shop.fixture().database().jdbi())
         .pause(ProcessingFixture.CONSUMER_GROUP, new Operator("ada", "disk"), Optional.empty());
-  }
-
-  private Locator button(String name) {
-    return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
   }
 }
