@@ -195,7 +195,7 @@ final class RunCommand extends ProgramCommand implements ValidatingCommand {
   @Override
   public List<String> warnings(Settings settings) {
     try {
-      return decisions(Optional.of(settings)).tlsWarning().stream().toList();
+      return decisions(Optional.of(settings)).warningAboutServers().stream().toList();
     } catch (ProgramException _) {
       return List.of(); // The check reports the invalid setting.
     }

@@ -68,14 +68,19 @@ record WorkerDecisions(
     }
   }
 
-  /** Returns a warning if only a server's certificate can show whether TLS is decided. */
-  Optional<String> tlsWarning() {
-    return connections()
-        .flatMap(tls -> TlsDecision.possible(tls).stream())
-        .findFirst()
-        .map(decision ->
-            "only 'doctor' and the start can check certificates. If they refuse one, "
-                + new OpenDecisions(List.of(decision), line()).instructions());
+  /** Returns a warning with the decisions of which only a server can show whether they are open. */
+  Optional<String> warningAboutServers() {
+    List<Decision> possible =
+        Stream.concat(
+                connections().flatMap(tls -> TlsDecision.possible(tls).stream()).limit(1),
+                needsTimeZone() ? TimeZoneDecision.possible().stream() : Stream.empty())
+            .toList();
+    return possible.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "these questions depend on your servers, which only 'doctor' and the start contact."
+                + " If they apply, "
+                + new OpenDecisions(possible, line()).instructions());
   }
 
   private OpenDecisions list(Optional<Decision> tls, Optional<Decision> timeZone) {

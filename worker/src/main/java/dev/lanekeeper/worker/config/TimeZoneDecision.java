@@ -26,6 +26,8 @@ import org.jdbi.v3.core.JdbiException;
  */
 public final class TimeZoneDecision {
   private static final Set<String> BUILT_IN = Set.of(LedgerProvider.NAME, HttpProvider.NAME);
+  private static final String QUESTION =
+      "In which time zone does your application read the times that the handler stores?";
 
   private TimeZoneDecision() {}
 
@@ -37,6 +39,16 @@ public final class TimeZoneDecision {
   /** Returns the decision if the JVM's zone alone opens it. */
   public static Optional<Decision> withoutServer() {
     return find(ZoneId.systemDefault(), Optional.empty());
+  }
+
+  /** Returns the decision that only the server's zone can open, without contacting the server. */
+  public static Optional<Decision> possible() {
+    return withoutServer().isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            ask(
+                "The database server may not be in UTC. " + QUESTION,
+                List.of(choice("In that of the database server:", "REGION/CITY"))));
   }
 
   /**
@@ -57,6 +69,7 @@ public final class TimeZoneDecision {
       }
       return Optional.of(
           ask(
+              QUESTION,
               List.of(
                   choice(
                       "In another zone than UTC. The server does not show its own:",
@@ -78,16 +91,14 @@ public final class TimeZoneDecision {
         && (choices.isEmpty() || !server.orElseThrow().agreesWith(jvm))) {
       choices.add(choice("In that of this JVM, " + jvm + ":", own));
     }
-    return choices.isEmpty() ? Optional.empty() : Optional.of(ask(choices));
+    return choices.isEmpty() ? Optional.empty() : Optional.of(ask(QUESTION, choices));
   }
 
-  private static Decision ask(List<Choice> zones) {
+  private static Decision ask(String question, List<Choice> zones) {
     List<Choice> choices = new ArrayList<>(zones);
     choices.add(
         choice("In UTC, in which workers without this setting have stored their times:", "UTC"));
-    return new Decision(
-        "In which time zone does your application read the times that the handler stores?",
-        choices);
+    return new Decision(question, choices);
   }
 
   /** Prefers an offset, because MariaDB and MySQL know names only with their time zone tables. */

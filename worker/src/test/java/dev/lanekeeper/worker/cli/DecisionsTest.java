@@ -80,7 +80,6 @@ class DecisionsTest {
           """
           Asia/Shanghai | handler=Shop.java                        | session-time-zone = +08:00; session-time-zone = UTC
           Europe/London | handler=Shop.java                        | session-time-zone = Europe/London; session-time-zone = UTC
-          Etc/UTC       | handler=Shop.java                        | ''
           Asia/Shanghai | handler=Shop.java; session-time-zone=UTC | ''
           Asia/Shanghai | handler=Shop.java; db=jdbc:h2:mem:       | ''
           Asia/Shanghai | handler=ledger                           | ''
@@ -104,6 +103,18 @@ class DecisionsTest {
     assertThat(check.exitCode()).isZero();
     assertThat(linesToPaste(check.stderr()))
         .isEqualTo("tls-ca = ca.pem; tls-verify = false; tls = false");
+  }
+
+  @Test
+  void configCheckWarnsOfAServersZoneThatItCannotSee() throws IOException {
+    useZone("Etc/UTC");
+
+    ProgramResult check =
+        run("config check", "handler=Shop.java; db=jdbc:postgresql://db.example/shop");
+
+    assertThat(check.exitCode()).isZero();
+    assertThat(linesToPaste(check.stderr()))
+        .isEqualTo("session-time-zone = REGION/CITY; session-time-zone = UTC");
   }
 
   @Test

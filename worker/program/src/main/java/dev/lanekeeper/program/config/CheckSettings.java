@@ -36,24 +36,27 @@ final class CheckSettings extends ProgramCommand implements ValidatingCommand {
     owner.check(problems, environment);
   }
 
+  /** Also prints the warnings, because {@link #call} does not run beside an unknown setting. */
   @Override
   public void check(Problems problems, Settings settings) {
+    owner.warnings(settings).forEach(this::warn);
     owner.check(problems, settings);
   }
 
   @Override
   public Integer call() {
     if (spec.defaultValueProvider() instanceof Settings settings) {
-      owner.warnings(settings).forEach(warning -> err().println("warning: " + warning));
       Problems problems = new Problems();
       check(problems, settings);
       if (problems.isEmpty()) {
-        owner
-            .checkCode(problems, settings)
-            .forEach(warning -> err().println("warning: " + warning));
+        owner.checkCode(problems, settings).forEach(this::warn);
       }
       problems.throwIfAny();
     }
     return succeed("the settings are valid");
+  }
+
+  private void warn(String warning) {
+    err().println("warning: " + warning);
   }
 }

@@ -2,6 +2,8 @@ package dev.lanekeeper.program.settings;
 
 import dev.lanekeeper.api.internal.SettingLookup;
 import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.settings.RemovedSetting;
+import dev.lanekeeper.common.settings.SettingLine;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
@@ -98,14 +100,32 @@ public final class Settings implements SettingSource {
   private static List<String> problemsOf(
       Path path, Map<String, String> content, Set<String> known) {
     return content.keySet().stream()
-        .flatMap(key -> SettingNames.problemOfKey(key, known).stream())
-        .map(problem -> path + ": " + problem)
+        .flatMap(key ->
+            SettingNames.problemOfKey(key, known).stream()
+                .map(problem -> path + ": " + problem + replacement(key, content)))
         .toList();
+  }
+
+  /** Returns the line to paste in place of a removed setting, as the suffix of its error. */
+  private static String replacement(String key, Map<String, String> content) {
+    String value = content.getOrDefault(key, "").strip();
+    return missingSuccessor(key, content)
+        .filter(_ -> !value.isEmpty())
+        .map(successor -> ":\n    " + SettingLine.FILE.of(successor, value))
+        .orElse("");
+  }
+
+  private static Optional<String> missingSuccessor(String key, Map<String, String> content) {
+    return RemovedSetting.named(key)
+        .flatMap(RemovedSetting::successor)
+        .filter(successor -> !content.containsKey(successor));
   }
 
   private static PropertiesConfigSource source(Path path, Map<String, String> content) {
     Map<String, String> prefixed = new HashMap<>();
-    content.forEach((name, value) -> prefixed.put(PREFIX + name, value));
+    // A removed setting stops the start. The other checks must not ask for its successor again.
+    content.forEach(
+        (key, value) -> prefixed.put(PREFIX + missingSuccessor(key, content).orElse(key), value));
     return new PropertiesConfigSource(prefixed, path.toString(), FILE_ORDINAL);
   }
 
