@@ -44,8 +44,8 @@ public final class EngineDecisions {
             "Can the worker reach a NameServer of the proxy " + proxy + "?",
             new Choice("Yes, at this address:", key, "HOST:9876"),
             new Choice(
-                "No. The worker then cannot notice a backlog, a blocked queue, RocketMQ's dead letters,"
-                    + " or that a new consumer group skips the messages that were sent before its start:",
+                "No. The worker then cannot notice a backlog, a blocked queue, or that a broker has lost"
+                    + " messages. With a filter, it does not notice skipped messages either:",
                 key,
                 "none")));
   }
