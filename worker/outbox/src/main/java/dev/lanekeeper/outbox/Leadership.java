@@ -105,22 +105,32 @@ final class Leadership {
    * because the relays take turns while the broker is down for all.
    */
   void handOver() {
+    // A send also times out if this process was frozen, and has lost its claim for that reason.
+    if (!release() && !isInOutage) {
+      onClaimLost();
+    }
     isInOutage = true;
-    release();
   }
 
   void endOutage() {
     isInOutage = false;
   }
 
-  /** Releases the claim, so that another relay can take over at once. */
-  void release() {
+  /**
+   * Releases the claim, so that another relay can take over at once. Returns false if one has
+   * already done so.
+   */
+  boolean release() {
     if (epoch.isPresent()) {
       try {
-        database.open().jdbi().useHandle(handle -> claim.release(handle, epoch.getAsLong()));
+        return database
+            .open()
+            .jdbi()
+            .withHandle(handle -> claim.release(handle, epoch.getAsLong()));
       } catch (JdbiException | ProgramException failure) {
         log.debug("the claim could not be released; it ends by itself", failure);
       }
     }
+    return true;
   }
 }

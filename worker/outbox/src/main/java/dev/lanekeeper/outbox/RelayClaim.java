@@ -160,13 +160,17 @@ record RelayClaim(String topic, String holder, QueueSelector selector, Duration 
     return Rows.of(query, Row.class).findOne();
   }
 
-  /** Releases the claim, so that another relay need not wait for its expiry. */
-  void release(Handle handle, long epoch) {
-    handle
-        .createUpdate(RELEASE)
-        .bind("topic", topic)
-        .bind("holder", holder)
-        .bind("epoch", epoch)
-        .execute();
+  /**
+   * Releases the claim, so that another relay need not wait for its expiry. Returns false if
+   * another relay has taken it.
+   */
+  boolean release(Handle handle, long epoch) {
+    return handle
+            .createUpdate(RELEASE)
+            .bind("topic", topic)
+            .bind("holder", holder)
+            .bind("epoch", epoch)
+            .execute()
+        == 1;
   }
 }

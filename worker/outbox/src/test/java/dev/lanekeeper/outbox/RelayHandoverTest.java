@@ -99,6 +99,22 @@ class RelayHandoverTest {
   }
 
   @Test
+  void relayThatLosesItsClaimDuringAFailedSendWarnsOfDuplicates() {
+    log.start();
+    logger.addAppender(log);
+    RecordingSender frozen = new RecordingSender().fails(1000, new TimeoutException());
+    frozen.beforeEach(() ->
+        fixture
+            .outbox()
+            .jdbi()
+            .useHandle(handle -> handle.execute("update outbox_relay set holder = 'peer'")));
+
+    var _ = fixture.start(fixture.relayThrough("frozen", frozen));
+
+    await().until(() -> List.copyOf(log.list).toString().contains("has taken over"));
+  }
+
+  @Test
   void slowPageEndsBeforeItsClaim() throws InterruptedException {
     List<String> marked = new ArrayList<>();
     fixture
