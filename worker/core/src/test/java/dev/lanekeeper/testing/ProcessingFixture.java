@@ -84,6 +84,7 @@ public final class ProcessingFixture implements AutoCloseable {
   private volatile ProcessListener observer = new ProcessListener() {};
   private volatile MessageTraces traces = MessageTraces.OFF;
   private volatile BatchLimits batchLimits = BatchLimits.fixed(1);
+  private volatile int maxHeld = MAX_HELD;
   private volatile InboxBody inboxBody = InboxBody.KEEP;
   private volatile long maxBodyBytes = Long.MAX_VALUE;
   private final List<Boolean> shared = new CopyOnWriteArrayList<>();
@@ -113,7 +114,12 @@ public final class ProcessingFixture implements AutoCloseable {
 
   /** Uses a database that already has the current schema, as a second process would. */
   public ProcessingFixture(DatabaseProduct product, DatabaseSettings settings) {
-    this(product, settings.url(), Database.open(settings), OnExhausted.PARK, FirstSequence.ONE);
+    this(product, settings.url(), Database.open(settings));
+  }
+
+  /** Uses an open database with the current schema, and closes it at the end. */
+  public ProcessingFixture(DatabaseProduct product, String url, Database database) {
+    this(product, url, database, OnExhausted.PARK, FirstSequence.ONE);
   }
 
   private ProcessingFixture(
@@ -200,7 +206,7 @@ public final class ProcessingFixture implements AutoCloseable {
             onUnknownEffect,
             new RetryPolicy(
                 MAX_ATTEMPTS, Duration.ofMillis(1), Duration.ofMillis(5), MAX_RETRY_AFTER),
-            MAX_HELD,
+            maxHeld,
             batchLimits,
             GAP_TIMEOUT,
             inboxBody,
@@ -278,6 +284,11 @@ public final class ProcessingFixture implements AutoCloseable {
   /** Sets the number of messages per transaction. */
   public void setMessagesPerTransaction(int messages) {
     setBatchLimits(BatchLimits.fixed(messages));
+  }
+
+  public void setMaxHeld(int messages) {
+    maxHeld = messages;
+    processing = wire();
   }
 
   public void setBatchLimits(BatchLimits limits) {

@@ -74,6 +74,11 @@ public final class RequestWorker implements AutoCloseable {
     return this;
   }
 
+  /** Takes part in the requests that are open now. */
+  public void pollOnce() {
+    runner.poll(actions);
+  }
+
   public AutomaticRedrives automaticRedrives(Duration... delays) {
     return new AutomaticRedrives(
         fixture.database().jdbi(), CONSUMER_GROUP, runner, actions, List.of(delays));

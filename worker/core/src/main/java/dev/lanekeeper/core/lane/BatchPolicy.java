@@ -92,10 +92,31 @@ final class BatchPolicy {
     Optional<Lanes.Turn> turn =
         lanes.take(maxBatch > 1 && mayShare() && !lanes.isHalted() ? maxBatch : 1);
     if (turn.orElse(null) instanceof Lanes.Turn.Messages messages && messages.tasks().size() > 1) {
-      runningBatches++;
-      lastBatchStart = nanoTime.getAsLong();
+      startBatch();
     }
     return turn;
+  }
+
+  /**
+   * Returns the most messages of a transaction outside the lanes. Above 1, call {@link #endBatch}.
+   */
+  synchronized int begin() {
+    int maxBatch = limit();
+    if (maxBatch == 1 || !mayShare()) {
+      return 1;
+    }
+    startBatch();
+    return maxBatch;
+  }
+
+  private void startBatch() {
+    runningBatches++;
+    lastBatchStart = nanoTime.getAsLong();
+  }
+
+  synchronized void endBatch() {
+    runningBatches--;
+    notifyAll();
   }
 
   private boolean mayShare() {
@@ -119,13 +140,17 @@ final class BatchPolicy {
 
   /** Records the end of a turn with the given number of messages. */
   synchronized void ended(int messages, HandlerClock.Usage usage, Outcome outcome) {
+    if (messages > 1) {
+      endBatch();
+    }
+    record(messages, usage, outcome);
+  }
+
+  /** Adapts the next batches to the time and the outcome of an attempt. */
+  synchronized void record(int messages, HandlerClock.Usage usage, Outcome outcome) {
     resize(messages, usage, outcome);
     Duration handlerTime = usage.time();
     long now = nanoTime.getAsLong();
-    if (messages > 1) {
-      runningBatches--;
-      notifyAll();
-    }
     if (contest != null) {
       contest.count(
           outcome instanceof Outcome.Split || outcome instanceof Outcome.TryAgain ? 0 : messages,

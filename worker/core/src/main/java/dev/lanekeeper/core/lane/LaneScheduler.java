@@ -89,7 +89,8 @@ public final class LaneScheduler {
             threads.getMaximumPoolSize(),
             nanoTime);
     Throttle throttle = new Throttle(settings.maxRate(), lanes, capacity, nanoTime);
-    this.sideTasks = new SideTasks(workerPool, throttle, capacity.handlers());
+    this.sideTasks =
+        new SideTasks(workerPool, throttle, batches, lanes::isHalted, capacity.handlers());
     this.runner =
         new TurnRunner(
             lanes,

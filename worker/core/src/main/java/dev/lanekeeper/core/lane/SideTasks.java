@@ -2,6 +2,7 @@ package dev.lanekeeper.core.lane;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs {@link SideTask}s on the threads and connections of the lanes, within their rate limit. They
@@ -12,12 +13,21 @@ public final class SideTasks {
   private final Deque<SideTask> waiting = new ArrayDeque<>();
   private final WorkerPool pool;
   private final Throttle throttle;
+  private final BatchPolicy batches;
+  private final BooleanSupplier isHalted;
   private final int concurrency;
   private int started;
 
-  SideTasks(WorkerPool pool, Throttle throttle, int handlers) {
+  SideTasks(
+      WorkerPool pool,
+      Throttle throttle,
+      BatchPolicy batches,
+      BooleanSupplier isHalted,
+      int handlers) {
     this.pool = pool;
     this.throttle = throttle;
+    this.batches = batches;
+    this.isHalted = isHalted;
     this.concurrency = Math.max(1, handlers - 1);
   }
 
@@ -45,14 +55,17 @@ public final class SideTasks {
     }
   }
 
-  private void run(SideTask task, WorkerPool.Slot slot) {
-    slot.onAbandon(ending ->
+  private void run(SideTask task, WorkerPool.Slot pooled) {
+    SideSlot slot = new SideSlot(pooled, pooled.clock(), batches, isHalted);
+    pooled.onAbandon(ending ->
         pool.execute(_ -> {
+          slot.end();
           task.timedOut(ending.get());
           ended();
         }));
     if (throttle.awaitStart(slot)) {
       task.run(slot);
+      slot.end();
     } else {
       task.skip();
     }

@@ -17,16 +17,24 @@ sealed interface BatchPlan {
    */
   record RollBack(Set<Attempt> toIsolate) implements BatchPlan {}
 
+  /** No handler runs, because another process has changed the held messages or their group. */
+  record Outdated() implements BatchPlan {}
+
   /**
    * All messages are recorded, so the handler must get those that are no duplicates.
    *
    * @param next those of the upcoming messages that are new, and next after the batch
+   * @param moreMayFollow whether the group of a batch of held messages has further ones
    */
-  record Apply(List<Attempt> batch, Map<Attempt, Duplicate> duplicates, List<Attempt> next)
+  record Apply(
+      List<Attempt> batch,
+      Map<Attempt, Duplicate> duplicates,
+      List<Attempt> next,
+      boolean moreMayFollow)
       implements BatchPlan {
 
     static Apply of(Attempt attempt) {
-      return new Apply(List.of(attempt), Map.of(), List.of());
+      return new Apply(List.of(attempt), Map.of(), List.of(), false);
     }
 
     List<Attempt> toApply() {
@@ -37,7 +45,9 @@ sealed interface BatchPlan {
     Outcome outcome(Map<Attempt, String> results) {
       Map<MessageLease, Outcome.Duplicate> outcomes = new HashMap<>();
       duplicates.forEach((copy, it) -> outcomes.put(copy.envelope().lease(), it.outcome(results)));
-      return outcomes.isEmpty() ? new Outcome.Applied(false) : new Outcome.WithDuplicates(outcomes);
+      return outcomes.isEmpty()
+          ? new Outcome.Applied(moreMayFollow)
+          : new Outcome.WithDuplicates(outcomes);
     }
   }
 

@@ -56,7 +56,7 @@ record BatchStore(BatchInbox batchInbox, GroupRules rules, GroupStore store, Inb
             .sorted(Comparator.comparing(GroupKey::name))
             .toList();
     if (keys.isEmpty()) {
-      return new BatchPlan.Apply(batch, Map.of(), List.of());
+      return new BatchPlan.Apply(batch, Map.of(), List.of(), false);
     }
     Map<String, Extent> deferred = new DeferredMessages().extents(handle, keys);
     Set<Attempt> behind = behindDeferred(batch, deferred);
@@ -85,7 +85,26 @@ record BatchStore(BatchInbox batchInbox, GroupRules rules, GroupStore store, Inb
     recordDuplicates(handle, decisions.duplicates());
     decisions.advanced().forEach((key, row) -> rows.put(key.name(), row));
     return new BatchPlan.Apply(
-        batch, decisions.duplicates(), findNext(handle, upcoming, deferred, rows));
+        batch, decisions.duplicates(), findNext(handle, upcoming, deferred, rows), false);
+  }
+
+  /**
+   * Writes the inbox rows of a batch that must have no known message.
+   *
+   * @return why the transaction must roll back, if it must
+   */
+  Optional<BatchPlan.RollBack> addNew(
+      Handle handle, List<Attempt> batch, List<IncomingMessage> messages) {
+    Optional<Map<DedupKey, KnownMessage>> known =
+        batchInbox.addMissing(handle, messages.stream().map(it -> it.storedAs(inboxBody)).toList());
+    if (known.isEmpty()) {
+      return Optional.of(new BatchPlan.RollBack(Set.of()));
+    }
+    Set<Attempt> repeats =
+        known.get().isEmpty()
+            ? knownUnderOtherKeys(handle, batch, Set.of())
+            : select(batch, it -> known.get().containsKey(it.incoming().dedupKey()));
+    return repeats.isEmpty() ? Optional.empty() : Optional.of(new BatchPlan.RollBack(repeats));
   }
 
   /** Returns each group's first message if a deferred one precedes it. */

@@ -58,6 +58,19 @@ public record Envelope(
         DeliveryTrace.NONE);
   }
 
+  /** Creates the envelope of a redriven message for a shared transaction, which is no attempt. */
+  static Envelope sharing(GroupKey key, Source.Redrive source, int maxBatch) {
+    return new Envelope(
+        key,
+        source.row().message().raw(),
+        source,
+        MessageLease.unlimited(),
+        false,
+        maxBatch,
+        Failures.NONE,
+        DeliveryTrace.NONE);
+  }
+
   public Envelope traced(DeliveryTrace delivery) {
     return new Envelope(key, raw, source, lease, isSuspect, maxBatch, failures, delivery);
   }

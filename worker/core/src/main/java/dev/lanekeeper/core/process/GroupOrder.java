@@ -79,7 +79,7 @@ record GroupOrder(
         new SendOrder().sortHeld(handle, message.key(), stored.row().position());
       }
       store.write(handle, message, group, decision, attempt.number());
-      updateReason(handle, attempt, decision);
+      updateReason(handle, attempt, decision.next());
       return decision.outcome();
     }
 
@@ -186,11 +186,8 @@ record GroupOrder(
     }
     MessageGroup group = rules.start(row, message);
     Optional<KnownMessage> settled = INBOX.find(handle, message);
-    long sequence = message.sequence().orElse(Long.MAX_VALUE);
-    if (settled.isEmpty()
-        && rules.sequences().isConsecutive()
-        && sequence <= group.lastSequence()) {
-      settled = INBOX.findBySequence(handle, message.key(), sequence);
+    if (settled.isEmpty() && rules.mayBeTaken(group, message)) {
+      settled = INBOX.findBySequence(handle, message.key(), message.sequence().orElseThrow());
     }
     if (source instanceof Source.Stored stored) {
       return rules.resume(group, message, stored, new GroupRules.Known(settled, List.of()));
@@ -204,7 +201,7 @@ record GroupOrder(
 
   private Outcome write(Handle handle, Attempt attempt, MessageGroup group, Decision decision) {
     store.write(handle, attempt.incoming(), group, decision, 0);
-    updateReason(handle, attempt, decision);
+    updateReason(handle, attempt, decision.next());
     if (decision.outcome() instanceof Outcome.Duplicate
         || decision.outcome() instanceof Outcome.Held) {
       deleteRecordedAttempts(handle, attempt);
@@ -225,8 +222,7 @@ record GroupOrder(
   }
 
   /** Replaces a group's reason once a redrive has processed the messages that parked it. */
-  private void updateReason(Handle handle, Attempt attempt, Decision decision) {
-    MessageGroup group = decision.next();
+  void updateReason(Handle handle, Attempt attempt, MessageGroup group) {
     String reason = group.reason().orElse("");
     if (attempt.envelope().source() instanceof Source.Redrive
         && group.state() == GroupState.PARKED

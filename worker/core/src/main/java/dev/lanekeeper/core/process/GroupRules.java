@@ -118,7 +118,25 @@ record GroupRules(
     if (group.state() != GroupState.OPEN || holds(group)) {
       return Optional.empty();
     }
-    Decision decision = arrive(group, incoming, Known.NOTHING);
+    return ifPlainlyApplied(arrive(group, incoming, Known.NOTHING));
+  }
+
+  /** Does the same for the first held message of a group. */
+  Optional<MessageGroup> advanceIfNext(
+      MessageGroup row, IncomingMessage message, Source.Stored source) {
+    MessageGroup group = start(row, message);
+    return source.row().message().waitsAfter(row.lastSequence()) || mayBeTaken(group, message)
+        ? Optional.empty()
+        : ifPlainlyApplied(resume(group, message, source, Known.NOTHING));
+  }
+
+  /** Returns whether the inbox may have another event with the message's sequence number. */
+  boolean mayBeTaken(MessageGroup group, IncomingMessage message) {
+    return sequences.isConsecutive()
+        && message.sequence().orElse(Long.MAX_VALUE) <= group.lastSequence();
+  }
+
+  private static Optional<MessageGroup> ifPlainlyApplied(Decision decision) {
     return decision.runsHandler() && decision.overtaking().isEmpty()
         ? Optional.of(decision.next())
         : Optional.empty();

@@ -6,12 +6,22 @@ import java.util.function.Supplier;
 /** The resources of a running attempt: its thread, and its permit to use a database connection. */
 public interface HandlerSlot {
 
-  /** The slot for attempts that run outside a worker, as in a command. It has no effect. */
+  /** The slot for attempts that run outside a worker, as in a test. It has no effect. */
   HandlerSlot NONE = new HandlerSlot() {};
 
   /** Runs a handler's code in the current thread, and adds its duration to that of the attempt. */
   default <T> T time(Callable<T> code) throws Exception {
     return code.call();
+  }
+
+  /** Returns how many held messages may share the transaction of the next {@link #attempt}. */
+  default int batchLimit() {
+    return 1;
+  }
+
+  /** Makes an attempt on held messages. Its time and outcome can lower later limits. */
+  default Outcome attempt(int messages, Supplier<Outcome> attempt) {
+    return attempt.get();
   }
 
   /** Releases the connection permit while the handler calls an external service. */

@@ -138,7 +138,8 @@ public record Processing(
         deferrals,
         watchdog,
         renewals,
-        new Redrives(jdbi, decoder, largeBodies, waiting, processor),
+        new Redrives(
+            jdbi, decoder, largeBodies, waiting, processor, rules.messagesPerTransaction()),
         new GapTimeout(jdbi, rules, store),
         failureRun,
         pendingWrites);

@@ -36,7 +36,8 @@ public record Processor(
    * Applies all messages in one transaction, or none of them; duplicates among them are skipped. A
    * single message that is not next in its group gets another fate, such as duplicate or held.
    *
-   * @param envelopes messages of one topic; those of one group in their order
+   * @param envelopes messages of one topic; those of one group in their order. Held messages share
+   *     a transaction only in a redrive, and only with their own group
    * @return the outcome of all messages. Failures of a message or of the database are outcomes too
    */
   public Outcome process(List<Envelope> envelopes, HandlerSlot slot) {
@@ -132,12 +133,17 @@ public record Processor(
     return MessageTransaction.call(
         scope.handlerJdbi(),
         transaction -> {
-          BatchPlan plan = batches.enter(transaction.handle(), batch, List.of());
+          BatchPlan plan =
+              batch.getFirst().incoming().isHeld()
+                  ? new HeldBatchStore(batches, order).enter(transaction.handle(), batch)
+                  : batches.enter(transaction.handle(), batch, List.of());
           if (plan instanceof BatchPlan.Apply recorded) {
             return recorded.outcome(handler.run(transaction, recorded, thread));
           }
           transaction.setRollbackOnly();
-          return failures.split(batch, ((BatchPlan.RollBack) plan).toIsolate());
+          return plan instanceof BatchPlan.RollBack(Set<Attempt> toIsolate)
+              ? failures.split(batch, toIsolate)
+              : new Outcome.Unprocessed();
         });
   }
 

@@ -8,6 +8,7 @@ import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.group.MessageGroup;
 import dev.lanekeeper.core.store.group.MessageGroups;
 import dev.lanekeeper.core.store.held.HeldMessages;
+import dev.lanekeeper.core.store.held.HeldPages;
 import dev.lanekeeper.core.store.held.HeldRow;
 import java.util.List;
 import java.util.Optional;
@@ -19,13 +20,23 @@ import org.jdbi.v3.core.Jdbi;
 /**
  * Gives stored messages one attempt each, at an operator's request. Thread-safe; several processes
  * may also do so concurrently.
+ *
+ * @param batchLimits how many messages the handler and the settings let share a transaction
  */
 public record Redrives(
     Jdbi jdbi,
     Decoder decoder,
     LargeBodies largeBodies,
     WaitingMessages waiting,
-    Processor processor) {
+    Processor processor,
+    BatchLimits batchLimits) {
+
+  /**
+   * The result of a step of a redrive.
+   *
+   * @param messages how many messages have this outcome
+   */
+  public record Result(Outcome outcome, int messages) {}
 
   /**
    * Attempts the next held message of a parked group. The group stays parked until its last held
@@ -37,12 +48,19 @@ public record Redrives(
    *     longer parked, or {@link Outcome.TryAgain} after a failure such as a database outage
    */
   public Outcome redriveNext(GroupKey key, String author, HandlerSlot slot) {
-    return redriveNext(key, author, slot, _ -> true);
+    return redriveNext(key, author, slot, _ -> true, 1).outcome();
   }
 
-  /** Does the same, but leaves a group unprocessed unless it matches the condition. */
-  public Outcome redriveNext(
-      GroupKey key, String author, HandlerSlot slot, Predicate<MessageGroup> condition) {
+  /**
+   * Does the same, but leaves a group unprocessed unless it matches the condition. If the handler
+   * allows it, further messages share the transaction. Its failure is an {@link Outcome.Split}.
+   */
+  public Result redriveNext(
+      GroupKey key,
+      String author,
+      HandlerSlot slot,
+      Predicate<MessageGroup> condition,
+      int maxMessages) {
     waiting.rekeying().orderForRedrive(key);
     Predicate<MessageGroup> isDue = condition.and(group -> group.state() == GroupState.PARKED);
     Optional<HeldRow> next = waiting.nextHeld(key, isDue);
@@ -51,7 +69,9 @@ public record Redrives(
       next = waiting.nextHeld(key, isDue);
     }
     if (next.isPresent()) {
-      return process(key, new Source.Redrive(next.get()), slot);
+      List<Envelope> batch = batchFrom(key, next.get(), slot, maxMessages);
+      return new Result(
+          slot.attempt(batch.size(), () -> processor.process(batch, slot)), batch.size());
     }
     // The remaining messages wait for their predecessors.
     MessageTransaction.run(
@@ -63,7 +83,18 @@ public record Redrives(
             GroupStore.change(handle, key, group.after(GroupAction.UNPARK), Optional.of(author));
           }
         });
-    return new Outcome.Unprocessed();
+    return new Result(new Outcome.Unprocessed(), 0);
+  }
+
+  private List<Envelope> batchFrom(GroupKey key, HeldRow first, HandlerSlot slot, int maxMessages) {
+    int limit = maxMessages > 1 ? Math.min(maxMessages, slot.batchLimit()) : 1;
+    List<HeldRow> page =
+        limit > 1 ? jdbi.withHandle(handle -> new HeldPages().read(handle, key, limit)) : List.of();
+    // The caller's condition was checked for the first message, so a page must begin with it.
+    if (page.isEmpty() || !page.getFirst().isSameAs(first)) {
+      return List.of(Envelope.of(key, new Source.Redrive(first)));
+    }
+    return page.stream().map(row -> Envelope.sharing(key, new Source.Redrive(row), limit)).toList();
   }
 
   /**
@@ -78,7 +109,8 @@ public record Redrives(
       throws Exception {
     HeldRow row = largeBodies.restore(key, letter);
     decoder.decode(row.message().raw(), row.message().keys()).orThrow();
-    Outcome outcome = process(key, new Source.DeadLetter(row, onApplied), slot);
+    Outcome outcome =
+        processor.process(List.of(Envelope.of(key, new Source.DeadLetter(row, onApplied))), slot);
     if (outcome instanceof Outcome.TryAgain failed) {
       throw failed.cause() instanceof Exception cause
           ? cause
@@ -89,9 +121,5 @@ public record Redrives(
           "the message may be partly applied; it is held, and its group is parked");
     }
     return outcome instanceof Outcome.Applied;
-  }
-
-  private Outcome process(GroupKey key, Source.Stored source, HandlerSlot slot) {
-    return processor.process(List.of(Envelope.of(key, source)), slot);
   }
 }

@@ -79,6 +79,13 @@ public record IncomingMessage(
             decoded, sinceDelivery, heldPosition, receivedAt, keepsBody, attemptId, position);
   }
 
+  /** Returns a copy of a held message with its age at the given time of the database. */
+  public IncomingMessage at(Instant now) {
+    Duration age = Duration.between(receivedAt.orElseThrow(), now);
+    return new IncomingMessage(
+        decoded, () -> age, heldPosition, receivedAt, keepsBody, attemptId, deferredPosition);
+  }
+
   public Message message() {
     return decoded.message();
   }

@@ -13,6 +13,7 @@ import dev.lanekeeper.core.message.QueueGroup;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.core.store.held.HeldPages;
 import dev.lanekeeper.core.store.held.HeldRow;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
@@ -66,6 +67,38 @@ class ConcurrentChangesTest {
 
     assertThat(process(Envelope.of(key("A"), new Source.Redrive(head))))
         .isEqualTo(new Outcome.Unprocessed());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "update message_group set state = 'paused'",
+        "delete from held_message where position = 2",
+        "update held_message set position = 9 where position = 1",
+        "update held_message set fingerprint = 'replaced' where position = 2",
+        "update held_message set attempts = attempts + 1 where position = 1",
+        "update held_message set started_by = 'another' where position = 1",
+        "update held_message set why = 'partly applied' where position = 2"
+      })
+  void batchOfARedriveIsNotAppliedAfterAChange(String change) {
+    fixture.handlerFails();
+    fixture.processWithRetries(unsequenced("A", "1"));
+    fixture.process(unsequenced("A", "2"));
+    fixture.handlerSucceeds();
+    List<Envelope> batch =
+        fixture
+            .database()
+            .jdbi()
+            .withHandle(handle -> new HeldPages().read(handle, key("A"), 2))
+            .stream()
+            .map(row -> Envelope.sharing(key("A"), new Source.Redrive(row), 2))
+            .toList();
+
+    fixture.execute(change);
+
+    assertThat(fixture.processing().processor().process(batch, HandlerSlot.NONE))
+        .isEqualTo(new Outcome.Unprocessed());
+    assertThat(fixture.effects("A")).isEmpty();
   }
 
   @Test

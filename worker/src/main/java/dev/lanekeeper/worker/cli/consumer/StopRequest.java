@@ -6,11 +6,11 @@ import dev.lanekeeper.worker.cli.groups.ConsumerGroupCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Stops an unfinished operator request, such as a redrive, after its current message. */
+/** Stops an unfinished operator request, such as a redrive, after its current messages. */
 @Command(
     name = "stop-request",
     description = {
-      "Stop a redrive, replay or reconciliation after its current message.",
+      "Stop a redrive, replay or reconciliation after its current messages.",
       "",
       "Use this if the command that started the request has ended."
     },

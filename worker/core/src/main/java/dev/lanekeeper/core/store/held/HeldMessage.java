@@ -44,6 +44,11 @@ public record HeldMessage(
     return keys.format() != MessageFormat.UNDECODABLE;
   }
 
+  /** Returns whether a predecessor is missing between the given number and this message. */
+  public boolean waitsAfter(long lastSequence) {
+    return isConsecutive && sequence().orElse(0) > lastSequence + 1;
+  }
+
   /** Returns a copy with another reason. */
   public HeldMessage as(Reason other) {
     return new HeldMessage(other, keys, isConsecutive, fingerprint, raw, attempts, lastError);

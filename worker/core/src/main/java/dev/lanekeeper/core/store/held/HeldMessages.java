@@ -56,31 +56,32 @@ public final class HeldMessages {
 
   /**
    * Finds rows by dedup key within one group only, so that a copy that was sent to the wrong group
-   * does not block a resend to the correct one.
+   * does not block a resend to the correct one. The group is compared as an expression, or
+   * PostgreSQL may read all its rows from the primary key.
    */
   private static final String FIND =
       """
       select *
         from held_message
        where consumer_group = :consumer_group and source = :source and event_id = :event_id
-         and topic = :topic
-         and message_group = :message_group
+         and concat(topic, '') = :topic and concat(message_group, '') = :message_group
        order by position
       """;
 
   /**
-   * Selects the next held message. Messages without a consecutive sequence number come first,
-   * because they wait for no predecessor, only for the group to be unblocked.
+   * Selects a group's held messages in their order. Messages without a consecutive sequence number
+   * come first, because they wait for no predecessor, only for the group to be unblocked. H2 takes
+   * the order from the index only if the query names all its columns.
    */
-  private static final String NEXT =
+  static final String IN_ORDER =
       """
-      select * from held_message
+        from held_message force index (held_message_in_order)
        where consumer_group = :consumer_group and topic = :topic
          and message_group = :message_group and status = 'held'
-         and (sequence is null or sequence <= :next_sequence)
-       order by sequence nulls first, position
-       fetch first 1 row only
+       order by consumer_group, status, topic, message_group, sequence nulls first, position
       """;
+
+  private static final String FIRST = "select *" + IN_ORDER + " fetch first 1 row only";
 
   private static final String STATUS = "select status from held_message\n" + AT_POSITION;
 
@@ -241,10 +242,10 @@ public final class HeldMessages {
 
   /** Returns the first held message of a group that does not wait for a predecessor. */
   public Optional<HeldRow> next(Handle handle, GroupKey key, long lastSequence) {
-    return Columns.bindGroup(handle.createQuery(NEXT), key)
-        .bind("next_sequence", lastSequence + 1)
+    return Columns.bindGroup(handle.createQuery(FIRST), key)
         .map((row, _) -> HeldRow.read(row))
-        .findOne();
+        .findOne()
+        .filter(first -> !first.message().waitsAfter(lastSequence));
   }
 
   /** Turns the held messages of a group into dead letters, and returns their positions. */

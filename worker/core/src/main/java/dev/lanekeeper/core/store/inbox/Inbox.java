@@ -146,6 +146,13 @@ public final class Inbox {
        where consumer_group = :consumer_group and source = :source and event_id = :event_id
       """;
 
+  private static final String STORE_ATTEMPTS =
+      """
+      update inbox
+         set attempts = :attempts
+       where consumer_group = :consumer_group and source = :source and event_id = :event_id
+      """;
+
   public Optional<KnownMessage> find(Handle handle, String consumerGroup, DedupKey dedupKey) {
     return Optional.ofNullable(
         lookUp(handle, consumerGroup, Map.of(dedupKey, OptionalLong.empty())).get(dedupKey));
@@ -336,6 +343,14 @@ public final class Inbox {
   public void storeResult(Handle handle, Message message, String result) {
     Columns.bindKey(handle.createUpdate(STORE_RESULT), message.consumerGroup(), message.dedupKey())
         .bind("result", result)
+        .execute();
+  }
+
+  /** Corrects the row of a batch's message that has had earlier attempts. */
+  public void storeAttempts(Handle handle, Message message, int attempts) {
+    Columns.bindKey(
+            handle.createUpdate(STORE_ATTEMPTS), message.consumerGroup(), message.dedupKey())
+        .bind("attempts", attempts)
         .execute();
   }
 

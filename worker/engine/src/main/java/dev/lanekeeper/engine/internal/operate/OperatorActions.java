@@ -6,6 +6,7 @@ import dev.lanekeeper.core.store.Columns;
 import dev.lanekeeper.core.store.GroupKey;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
@@ -26,7 +27,7 @@ public final class OperatorActions {
   private static final String COUNT =
       """
       update operator_action
-         set messages = messages + 1
+         set messages = messages + :messages
        where number = :number
       """;
 
@@ -64,10 +65,11 @@ public final class OperatorActions {
         .one();
   }
 
-  /** Adds one to the number of messages that each of these actions has affected. */
-  public void count(Handle handle, List<Long> numbers) {
+  /** Adds to the messages that actions have affected, given by the actions' numbers. */
+  public void count(Handle handle, Map<Long, Integer> messages) {
     try (PreparedBatch batch = handle.prepareBatch(COUNT)) {
-      numbers.forEach(number -> batch.bind("number", number).add());
+      messages.forEach(
+          (number, added) -> batch.bind("number", number).bind("messages", added).add());
       batch.execute();
     }
   }

@@ -21,10 +21,11 @@ final class ClaimedItem {
   private final ItemRows rows;
   private final ItemRows.Row claimed;
   private final String owner;
+  private final BatchSizes batchSizes = new BatchSizes();
   private boolean isStarted;
   private OptionalLong actionNumber;
   private int processed;
-  private boolean hasUnsavedMessage;
+  private int unsavedMessages;
   private int waits;
   private volatile int crashes;
   private boolean isReleased;
@@ -40,6 +41,9 @@ final class ClaimedItem {
     this.processed = row.processed();
     boolean hasOwnerDied = isStarted && !row.owner().orElse(owner).equals(owner);
     this.crashes = row.crashes() + (hasOwnerDied ? 1 : 0);
+    if (crashes > 0) {
+      batchSizes.afterCrash();
+    }
   }
 
   Request request() {
@@ -89,10 +93,15 @@ final class ClaimedItem {
     return processed;
   }
 
-  /** Counts a processed message. The count is stored before the item's next step. */
-  void countMessage() {
-    processed++;
-    hasUnsavedMessage = true;
+  BatchSizes batchSizes() {
+    return batchSizes;
+  }
+
+  /** Counts processed messages. The count is stored before the item's next step. */
+  void countMessages(int messages) {
+    processed += messages;
+    unsavedMessages += messages;
+    batchSizes.settled(messages);
     waits = 0;
     crashes = 0;
   }
@@ -100,7 +109,7 @@ final class ClaimedItem {
   /** Counts a message in the transaction that applies it. */
   void countMessage(Handle handle) {
     rows.countMessage(handle, position());
-    handle.afterCommit(this::countMessage);
+    handle.afterCommit(() -> countMessages(1));
   }
 
   /** Returns whether the database has counted a message of this unfinished item. */
@@ -109,11 +118,11 @@ final class ClaimedItem {
         .anyMatch(row -> row.processed() > 0);
   }
 
-  /** Returns whether a message was counted since the last call. */
-  boolean takeUnsavedMessage() {
-    boolean had = hasUnsavedMessage;
-    hasUnsavedMessage = false;
-    return had;
+  /** Returns how many messages were counted since the last call. */
+  int takeUnsavedMessages() {
+    int messages = unsavedMessages;
+    unsavedMessages = 0;
+    return messages;
   }
 
   /** Counts a step that must be repeated, and returns their number for the current message. */

@@ -7,7 +7,8 @@ import java.time.Duration;
 
 /**
  * Executes an operator's request, such as a redrive, on one item: a group, a dead letter or an
- * external call. Works in steps of at most one message. Implementations are thread-safe.
+ * external call. Works in steps of at most one transaction of the handler. Implementations are
+ * thread-safe.
  */
 interface ItemAction {
   /** Performs the next step. Must be called outside a transaction. */

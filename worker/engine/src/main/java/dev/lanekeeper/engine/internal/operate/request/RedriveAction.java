@@ -20,6 +20,7 @@ import dev.lanekeeper.engine.internal.operate.OperatorActions;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import org.jdbi.v3.core.Jdbi;
 
 /** Processes the held messages of a parked group in order, until one fails. Thread-safe. */
@@ -45,12 +46,11 @@ final class RedriveAction implements ItemAction {
   @Override
   public StepResult step(ClaimedItem item, HandlerSlot slot) {
     GroupKey key = item.group();
-    String author = item.request().operator().author();
     if (item.isStarted()) {
-      Outcome outcome = redrives.redriveNext(key, author, slot, group -> !isPartlyApplied(group));
-      if (!(outcome instanceof Outcome.Unprocessed)
+      Redrives.Result result = redriveNext(item, slot, group -> !isPartlyApplied(group));
+      if (!(result.outcome() instanceof Outcome.Unprocessed)
           || parked(key).filter(RedriveAction::isPartlyApplied).isEmpty()) {
-        return after(item, outcome);
+        return after(item, result);
       }
       // Each attempt on a partly applied message needs an operator's approval. A request approves
       // only the state in which it found the group.
@@ -65,15 +65,37 @@ final class RedriveAction implements ItemAction {
     } else {
       start(item);
     }
-    return after(item, redrives.redriveNext(key, author, slot));
+    return after(item, redriveNext(item, slot, _ -> true));
+  }
+
+  private Redrives.Result redriveNext(
+      ClaimedItem item, HandlerSlot slot, Predicate<MessageGroup> condition) {
+    String author = item.request().operator().author();
+    int maxMessages = mayShare(item) ? item.batchSizes().next() : 1;
+    return redrives.redriveNext(item.group(), author, slot, condition, maxMessages);
+  }
+
+  /**
+   * A rate spaces single messages. In an automatic redrive, the head often fails again, and a batch
+   * would only run it twice.
+   */
+  private static boolean mayShare(ClaimedItem item) {
+    Request request = item.request();
+    return request.limits().messagesPerSecond().isEmpty()
+        && (request.kind() == Request.Kind.REDRIVE || item.processed() > 0);
   }
 
   @Override
   public StepResult timedOut(ClaimedItem item, Outcome outcome) {
-    return after(item, outcome);
+    return after(item, new Redrives.Result(outcome, 1));
   }
 
-  private StepResult after(ClaimedItem item, Outcome outcome) {
+  private StepResult after(ClaimedItem item, Redrives.Result result) {
+    Outcome outcome = result.outcome();
+    if (outcome instanceof Outcome.Split split) {
+      item.batchSizes().split(split);
+      return new Continue(Duration.ZERO);
+    }
     if (outcome instanceof Outcome.Parked parked) {
       return new Finished(ItemOutcome.failed(headError(item.group(), parked.reason())));
     }
@@ -83,7 +105,7 @@ final class RedriveAction implements ItemAction {
           : new Finished(ItemOutcome.unavailable(again.cause()));
     }
     if (outcome instanceof Outcome.Settled settled) {
-      item.countMessage();
+      item.countMessages(result.messages());
       if (settled.moreMayFollow()) {
         return new Continue(Duration.ZERO);
       }

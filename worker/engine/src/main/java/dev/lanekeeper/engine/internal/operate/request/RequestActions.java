@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.operate.request;
 
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.core.message.Decoder;
+import dev.lanekeeper.core.process.BatchLimits;
 import dev.lanekeeper.core.process.Redrives;
 import org.jdbi.v3.core.Jdbi;
 
@@ -12,6 +13,7 @@ public final class RequestActions {
   private final ItemAction redrive;
   private final ItemAction replay;
   private final ItemAction reconcile;
+  private final BatchLimits batchLimits;
 
   /**
    * Creates the actions. {@code decoder} and {@code handler} must be the ones that {@code redrives}
@@ -21,6 +23,11 @@ public final class RequestActions {
     this.redrive = new RedriveAction(jdbi, redrives);
     this.replay = new ReplayAction(jdbi, redrives);
     this.reconcile = new ReconcileAction(jdbi, decoder, handler);
+    this.batchLimits = redrives.batchLimits();
+  }
+
+  BatchLimits batchLimits() {
+    return batchLimits;
   }
 
   ItemAction of(Request.Kind kind) {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 
@@ -122,12 +123,17 @@ final class RequestClaims {
   }
 
   private int countMessages(Handle handle, List<ClaimedItem> ended) {
-    List<ClaimedItem> advanced = ended.stream().filter(ClaimedItem::takeUnsavedMessage).toList();
-    new OperatorActions()
-        .count(
-            handle,
-            advanced.stream().flatMap(item -> item.actionNumber().stream().boxed()).toList());
-    return advanced.size();
+    Map<Long, Integer> byAction = new TreeMap<>();
+    int total = 0;
+    for (ClaimedItem item : ended) {
+      int messages = item.takeUnsavedMessages();
+      if (messages > 0) {
+        item.actionNumber().ifPresent(number -> byAction.put(number, messages));
+        total += messages;
+      }
+    }
+    new OperatorActions().count(handle, byAction);
+    return total;
   }
 
   /** Renews this process's claims, and adds free items before the given position. */

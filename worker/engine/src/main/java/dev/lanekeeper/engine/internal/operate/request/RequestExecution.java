@@ -17,15 +17,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * This process's part in a request, such as a redrive. It gives the steps of its claimed items to
- * the handlers. A step processes at most one message, and is stored before the item's next one, so
- * another process can continue after any step. One thread runs the execution; any thread may stop
- * or observe it.
+ * the handlers. A step processes one message, or several in one transaction, and is stored before
+ * the item's next one, so another process can continue after any step. One thread runs the
+ * execution; any thread may stop or observe it.
  */
 final class RequestExecution implements Runnable {
   /** The longest time between two exchanges, which renew the claims and notice a stop. */
@@ -38,7 +39,8 @@ final class RequestExecution implements Runnable {
   private final SqlDatabase database;
   private final RequestClaims claims;
   private final ItemAction action;
-  private final RequestHandlers handlers;
+  private final Consumer<SideTask> executor;
+  private final BooleanSupplier isInDoubt;
   private final int concurrency;
   private final BooleanSupplier mayRun;
   private final Queue<Step> waiting = new PriorityQueue<>((a, b) -> Long.signum(a.dueAt - b.dueAt));
@@ -58,7 +60,8 @@ final class RequestExecution implements Runnable {
       SqlDatabase database,
       RequestClaims claims,
       ItemAction action,
-      RequestHandlers handlers,
+      Consumer<SideTask> executor,
+      BooleanSupplier isInDoubt,
       int concurrency,
       BooleanSupplier mayRun,
       LongSupplier nanoTime) {
@@ -66,7 +69,8 @@ final class RequestExecution implements Runnable {
     this.database = database;
     this.claims = claims;
     this.action = action;
-    this.handlers = handlers;
+    this.executor = executor;
+    this.isInDoubt = isInDoubt;
     this.concurrency = concurrency;
     this.mayRun = mayRun;
     this.nextStart = nanoTime.getAsLong();
@@ -104,7 +108,7 @@ final class RequestExecution implements Runnable {
     // Quick steps need a reserve that keeps the handlers busy during the next exchange. Slow ones
     // get hardly any, which leaves the items to other workers.
     int wanted = leaves ? 0 : concurrency + Math.min(ended.size(), concurrency - 1);
-    var demand = new RequestClaims.Demand(wanted, handlers.isInDoubt().getAsBoolean(), stops);
+    var demand = new RequestClaims.Demand(wanted, isInDoubt.getAsBoolean(), stops);
     List<ClaimedItem> items = saved.stream().map(step -> step.item).toList();
     List<ClaimedItem> added =
         IndexScans.call(database.jdbi(), handle -> claims.exchange(handle, items, demand));
@@ -156,7 +160,7 @@ final class RequestExecution implements Runnable {
               + Math.max(nextStart - now, -MAX_CATCH_UP.toNanos())
               + claims.messageInterval().toNanos();
       running++;
-      handlers.executor().accept(waiting.remove());
+      executor.accept(waiting.remove());
     }
     return Long.MAX_VALUE;
   }

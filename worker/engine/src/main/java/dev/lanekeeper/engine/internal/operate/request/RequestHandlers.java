@@ -1,23 +1,26 @@
 package dev.lanekeeper.engine.internal.operate.request;
 
 import dev.lanekeeper.core.lane.LaneScheduler;
+import dev.lanekeeper.core.lane.LocalTasks;
 import dev.lanekeeper.core.lane.SideTask;
+import dev.lanekeeper.core.process.BatchLimits;
 import dev.lanekeeper.core.process.FailureRun;
-import dev.lanekeeper.core.process.HandlerSlot;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Where a process runs the steps of requests. Immutable.
  *
  * @param concurrency how many groups of one request it processes at once
+ * @param executors returns the executor for the steps of one request
  * @param isPaused whether it must release its items after their current messages
  * @param isInDoubt whether its handler may be broken, so that other workers should do the work
  */
 public record RequestHandlers(
     int concurrency,
-    Consumer<SideTask> executor,
+    Function<BatchLimits, Consumer<SideTask>> executors,
     BooleanSupplier isPaused,
     BooleanSupplier isInDoubt) {
   /** Returns the handlers of a worker, which requests share with new messages. */
@@ -25,7 +28,7 @@ public record RequestHandlers(
       LaneScheduler lanes, FailureRun failures, BooleanSupplier isPaused) {
     return new RequestHandlers(
         lanes.sideTasks().concurrency(),
-        lanes.sideTasks()::execute,
+        _ -> lanes.sideTasks()::execute,
         () -> isPaused.getAsBoolean() || lanes.isHalted(),
         failures::isInDoubt);
   }
@@ -33,6 +36,6 @@ public record RequestHandlers(
   /** Returns those of a command, which does not know what concurrency the handler allows. */
   static RequestHandlers oneAtATime(Executor threads) {
     return new RequestHandlers(
-        1, task -> threads.execute(() -> task.run(HandlerSlot.NONE)), () -> false, () -> false);
+        1, limits -> new LocalTasks(threads, limits)::execute, () -> false, () -> false);
   }
 }

@@ -113,7 +113,8 @@ public final class RequestRunner {
             database,
             new RequestClaims(consumerGroup, request, owner, isShared),
             actions.of(request.kind()),
-            handlers,
+            handlers.executors().apply(actions.batchLimits()),
+            handlers.isInDoubt(),
             request.kind().isParallel() ? handlers.concurrency() : 1,
             this::mayRun,
             nanoTime);

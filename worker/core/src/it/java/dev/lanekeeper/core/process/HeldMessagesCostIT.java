@@ -1,0 +1,94 @@
+package dev.lanekeeper.core.process;
+
+import static dev.lanekeeper.testing.Messages.sequenced;
+import static dev.lanekeeper.testing.Messages.unsequenced;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.api.RejectedMessageException;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.testing.ExaminedRows;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestDatabase;
+import dev.lanekeeper.testing.TestDatabases;
+import dev.lanekeeper.testing.TestDelivery;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** No statement for a held message reads the other messages of its group. */
+class HeldMessagesCostIT {
+  private static final int HELD = 10_000;
+  private static final int BATCH = 32;
+  private static final GroupKey GROUP = ProcessingFixture.key("A");
+
+  /** Copies the second held message. Its keys come from its columns. */
+  private static final String COPY =
+      """
+      insert into held_message
+        (consumer_group, topic, message_group, position, status, why, source, event_id, type, sequence,
+         message_format, fingerprint, message_keys, properties, body, message_id, delivery_attempt,
+         born_at, attempts, received_at, held_at)
+      select consumer_group, topic, message_group, 2 + x, status, why, source, concat('', 2 + x), type,
+             sequence + x, message_format, fingerprint, message_keys, properties, body, concat('m', x),
+             delivery_attempt, born_at, attempts, received_at, held_at
+        from held_message, %s
+       where position = 2
+      """;
+
+  @ParameterizedTest
+  @CsvSource({"POSTGRESQL, false", "POSTGRESQL, true", "MARIADB, false", "MARIADB, true"})
+  void holdingRedrivingAndResumingReadFewRows(DatabaseProduct product, boolean isNumbered)
+      throws Exception {
+    String url = TestDatabases.newUrl(product);
+    try (ExaminedRows examined = new ExaminedRows(url);
+        ProcessingFixture fixture = new ProcessingFixture(product, url, examined.database())) {
+      fixture.setMaxHeld(2 * HELD);
+      fixture.setMessagesPerTransaction(BATCH);
+      fixture.handlerDoes((_, _) -> {
+        throw new RejectedMessageException("not yet");
+      });
+      fixture.process(message(1, isNumbered));
+      fixture.process(message(2, isNumbered));
+      fixture.handlerSucceeds();
+      fixture.execute(COPY.formatted(TestDatabase.of(product).numbersTo(HELD - 2)));
+      fixture.execute("update message_group set held_count = " + HELD);
+      examined.take();
+
+      assertThat(fixture.process(message(HELD + 1, isNumbered))).isInstanceOf(Outcome.Held.class);
+      assertFewRows(examined);
+
+      redrive(fixture, 1);
+      examined.take(); // Once in a redrive, the group is searched for its reason.
+      redrive(fixture, 1);
+      redrive(fixture, BATCH);
+      fixture.execute("update message_group set state = 'waiting', reason = null");
+      assertThat(fixture.drainNext(GROUP, TestDelivery.repeated()))
+          .isEqualTo(new Outcome.Applied(true));
+      assertFewRows(examined);
+    }
+  }
+
+  private static void redrive(ProcessingFixture fixture, int messages) {
+    HandlerSlot sharing =
+        new HandlerSlot() {
+          @Override
+          public int batchLimit() {
+            return BATCH;
+          }
+        };
+    Redrives redrives = fixture.processing().redrives();
+    assertThat(redrives.redriveNext(GROUP, "ada", sharing, _ -> true, messages))
+        .isEqualTo(new Redrives.Result(new Outcome.Applied(true), messages));
+  }
+
+  private static void assertFewRows(ExaminedRows examined) {
+    assertThat(examined.take())
+        .isNotEmpty()
+        .allSatisfy((sql, rows) -> assertThat(rows).as(sql).isLessThan(5 * BATCH));
+  }
+
+  private static RawMessage message(int number, boolean isNumbered) {
+    return isNumbered ? sequenced("A", number) : unsequenced("A", Integer.toString(number));
+  }
+}

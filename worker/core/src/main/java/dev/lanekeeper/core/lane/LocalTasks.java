@@ -1,0 +1,29 @@
+package dev.lanekeeper.core.lane;
+
+import dev.lanekeeper.core.process.BatchLimits;
+import dev.lanekeeper.core.process.HandlerSlot;
+import dev.lanekeeper.core.schedule.TimeSource;
+import java.util.concurrent.Executor;
+
+/**
+ * Runs {@link SideTask}s in a process without lanes, such as a command. Their batches have the same
+ * limits as in a worker. Thread-safe.
+ */
+public final class LocalTasks {
+  private final Executor threads;
+  private final BatchPolicy batches;
+
+  public LocalTasks(Executor threads, BatchLimits limits) {
+    this.threads = threads;
+    this.batches = new BatchPolicy(limits, 1, TimeSource.SYSTEM::nanoTime);
+  }
+
+  public void execute(SideTask task) {
+    threads.execute(() -> {
+      HandlerClock clock = new HandlerClock(TimeSource.SYSTEM::nanoTime);
+      SideSlot slot = new SideSlot(HandlerSlot.NONE, clock, batches, () -> false);
+      task.run(slot);
+      slot.end();
+    });
+  }
+}
