@@ -30,9 +30,6 @@ final class Lane {
     SLEEPING
   }
 
-  /** After this time for one message, other groups in the same queue must get their turn. */
-  private static final Duration MAX_QUEUE_STEP = Duration.ofSeconds(1);
-
   private final GroupKey key;
   private final Deque<LaneTask> tasks = new ArrayDeque<>();
   private final Set<DeferredCopy> settledCopies = new HashSet<>();
@@ -114,17 +111,27 @@ final class Lane {
    * @param cost the {@link DeferralCost}
    */
   boolean outrunsDeferring(Duration limit, Duration cost, long now) {
-    return runsQuickBatch(cost, now)
-        || (quick && now - headSince < limit.toNanos())
-        || isAdvancingQueue(now);
+    return runsQuickBatch(cost, now) || (quick && now - headSince < limit.toNanos());
   }
 
-  /** A group that stands for its queue would only get its own next messages by deferring. */
-  private boolean isAdvancingQueue(long now) {
-    return QueueGroup.matches(key.name())
-        && state != State.SLEEPING
-        && !hasDeferred()
-        && now - headSince < MAX_QUEUE_STEP.toNanos();
+  /**
+   * Returns whether the group has its queue to itself, and advances it. Deferring would then only
+   * fetch the group's own next messages. A group that stands for its queue needs no minimum speed,
+   * because no other group is expected there.
+   *
+   * @param lag the result of {@link SoleGroups#lag}
+   */
+  boolean isAdvancingQueue(Optional<Duration> lag, long now) {
+    boolean standsForQueue = QueueGroup.matches(key.name()) && !hasDeferred();
+    return state != State.SLEEPING
+        && (standsForQueue ? Optional.of(Duration.ZERO) : lag)
+            .filter(before -> before.plus(timeOfHead(now)).compareTo(SoleGroups.MAX_LAG) < 0)
+            .isPresent();
+  }
+
+  /** Returns the time since the lane was created, or since its last message has ended. */
+  Duration timeOfHead(long now) {
+    return Duration.ofNanos(now - headSince);
   }
 
   private boolean runsQuickBatch(Duration cost, long now) {
@@ -283,7 +290,7 @@ final class Lane {
         head() instanceof MessageTask message ? message.envelope().failures().counted() : 0;
     return new LaneView(
         key,
-        Duration.ofNanos(now - headSince),
+        timeOfHead(now),
         failed + 1,
         state == State.SLEEPING ? Optional.of(retryIn(now)) : Optional.empty(),
         tasks.size() - 1);

@@ -82,6 +82,7 @@ final class Lanes {
   private final Set<GroupKey> storing = new HashSet<>();
 
   private final DeferralCost deferralCost = new DeferralCost();
+  private final SoleGroups soleGroups = new SoleGroups();
   private final Capacity capacity;
   private final Duration deferAfter;
   private final Runnable onReady;
@@ -111,6 +112,7 @@ final class Lanes {
     for (MessageTask message : messages) {
       Lane lane = laneOrNew(message.key());
       lane.add(message);
+      soleGroups.delivered(message.envelope().raw(), nanoTime.getAsLong());
       if (lane.hasDeferred() || sleepsLong(lane)) {
         message.markBlocked();
       }
@@ -263,7 +265,11 @@ final class Lanes {
     long now = nanoTime.getAsLong();
     for (MessageTask message : turn.tasks()) {
       Outcome own = outcome.of(message.envelope());
-      for (MessageTask unsettled : lane(message.key()).end(own, cost, now)) {
+      Lane lane = lane(message.key());
+      if (own instanceof Outcome.Settled) {
+        soleGroups.settled(message.envelope().raw(), lane.timeOfHead(now));
+      }
+      for (MessageTask unsettled : lane.end(own, cost, now)) {
         unsettled.complete(new Outcome.Unprocessed());
       }
       if (own.isDurable()) {
@@ -334,7 +340,7 @@ final class Lanes {
 
   /**
    * Returns the unfinished messages of a submission in order, or none if they cannot be deferred
-   * now, or if that would not free their queue sooner. See {@link Submission#defer} for the steps.
+   * now, or if that would help no other group. See {@link Submission#defer} for the steps.
    */
   synchronized Map<MessageTask, Deferrals.Request> toDefer(List<MessageTask> submitted) {
     List<MessageTask> unfinished = submitted.stream().filter(it -> !it.isDurable()).toList();
@@ -362,7 +368,11 @@ final class Lanes {
     long now = nanoTime.getAsLong();
     boolean finishesSooner =
         lane.outrunsDeferring(deferAfter, deferralCost.of(runningMessages, now), now);
-    return finishesSooner || lane.isFull() || lane.hasDeliveredBefore(ofGroup);
+    Optional<Duration> lag = soleGroups.lag(ofGroup.get(0).envelope().raw(), now);
+    return finishesSooner
+        || lane.isAdvancingQueue(lag, now)
+        || lane.isFull()
+        || lane.hasDeliveredBefore(ofGroup);
   }
 
   /**
