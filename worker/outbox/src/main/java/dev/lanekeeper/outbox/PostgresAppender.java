@@ -18,11 +18,37 @@ import java.util.Locale;
 final class PostgresAppender implements Appender {
   private static final String UNIQUE_VIOLATION = "23505";
 
+  /**
+   * Ends the deadlock of two transactions that send to the same two groups in opposite order. The
+   * server would look for it only after {@code deadlock_timeout}.
+   *
+   * <p>Before its second group, a transaction tries to lock the pair. If another has that lock, it
+   * also has the second group and waits for the first, so this transaction gives way. It does so by
+   * a lock timeout, because only an error of the server keeps a handler from catching it and
+   * committing. Later groups take no lock, because a large batch could fill the server's lock
+   * table.
+   */
+  private static final String GIVE_WAY =
+      """
+      select case when this_group is null or first_group in (this_group, 'paired') then null
+                  when first_group = '' then set_config('lanekeeper.first_group', this_group, true)
+                  when pg_try_advisory_xact_lock(hashtextextended(
+                         concat(least(first_group, this_group), ' ', greatest(first_group, this_group)), 0))
+                    then set_config('lanekeeper.first_group', 'paired', true)
+                  else set_config('lock_timeout', '1ms', true)
+             end
+        from (select cast(? as text) as this_group,
+                     coalesce(current_setting('lanekeeper.first_group', true), '') as first_group) sent
+      """;
+
   private static final String APPEND =
       """
-      with advanced as (
+      with checked as (
+        %s),
+      advanced as (
         insert into outbox_group as known (topic, message_group, last_sequence)
-        values (?, ?, 1)
+        select ?, ?, 1
+          from checked
         on conflict (topic, message_group) do update set last_sequence = known.last_sequence + 1
         returning last_sequence),
       inserted as (
@@ -49,15 +75,20 @@ final class PostgresAppender implements Appender {
   }
 
   private static String statement(String onConflict) {
-    return String.format(Locale.ROOT, APPEND, INSERT, onConflict, SynchronousCommit.turnOn(true));
+    return String.format(
+        Locale.ROOT, APPEND, GIVE_WAY, INSERT, onConflict, SynchronousCommit.turnOn(true));
   }
 
   @Override
   public long append(Connection transaction, OutboxMessage message, String id) throws SQLException {
     try (PreparedStatement statement =
         transaction.prepareStatement(EventIds.isDerived(id) ? appendUnlessTaken : append)) {
-      Appender.bindGroup(statement, message);
-      Appender.bindRow(statement, 2, message, id);
+      // The worker retries a handler. Other callers may expect the SQL state of a deadlock.
+      statement.setString(
+          1, EventIds.hasCause() ? message.topic() + "/" + message.messageGroup() : null);
+      statement.setString(2, message.topic());
+      statement.setString(3, message.messageGroup());
+      Appender.bindRow(statement, 3, message, id);
       try (ResultSet row = statement.executeQuery()) {
         row.next();
         long sequence = row.getLong("last_sequence");

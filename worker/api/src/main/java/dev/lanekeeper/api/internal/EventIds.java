@@ -67,6 +67,11 @@ public final class EventIds {
     return id;
   }
 
+  /** Returns whether this thread is handling a message. */
+  public static boolean hasCause() {
+    return CAUSE.get() != null;
+  }
+
   /** Returns whether the id was derived from the message that this thread is handling. */
   public static boolean isDerived(String id) {
     Cause cause = CAUSE.get();
