@@ -4,7 +4,7 @@
 
   <groupId>dev.lanekeeper</groupId>
   <artifactId>lanekeeper-parent</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Lanekeeper</name>
   <description>Every event of an order applied once and in order, over RocketMQ 5 FIFO topics.</description>

@@ -26,7 +26,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: console
-          image: lanekeeper/worker:1.2.0
+          image: lanekeeper/worker:2.0.0
           # With a proxy in front of the console, give its address instead.
           args: [console, "--public-url=http://127.0.0.1:9465"]
           env:

@@ -25,7 +25,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: migrate
-          image: lanekeeper/worker:1.2.0
+          image: lanekeeper/worker:2.0.0
           args: [migrate]
           env:
             - {name: LANEKEEPER_DB, value: "jdbc:postgresql://postgres.databases/orders"}

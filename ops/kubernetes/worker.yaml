@@ -55,7 +55,7 @@ spec:
             matchLabels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker, app.kubernetes.io/instance: ledger-worker}
       containers:
         - name: worker
-          image: lanekeeper/worker:1.2.0
+          image: lanekeeper/worker:2.0.0
           args: [run, --config, /etc/lanekeeper/worker.properties]
           env:
             - {name: LANEKEEPER_HTTP_HOST, value: 0.0.0.0}

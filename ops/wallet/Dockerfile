@@ -1,6 +1,6 @@
 # A handler on Lanekeeper's image: docker build -t registry.example/wallet:1 .
 # Settings and secrets stay outside, so that one image serves all environments.
-FROM lanekeeper/worker:1.2.0 AS worker
+FROM lanekeeper/worker:2.0.0 AS worker
 
 FROM eclipse-temurin:25-jdk-noble AS build
 WORKDIR /build

@@ -5,7 +5,7 @@
   <!-- No parent: its versions of other libraries would override those of an application. -->
   <groupId>dev.lanekeeper</groupId>
   <artifactId>lanekeeper-bom</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Lanekeeper bill of materials</name>
   <description>The versions of Lanekeeper's libraries, for import into dependencyManagement.</description>

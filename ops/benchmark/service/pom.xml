@@ -19,7 +19,7 @@
     <dependency>
       <groupId>dev.lanekeeper</groupId>
       <artifactId>lanekeeper-pull-spring-boot-starter</artifactId>
-      <version>1.2.0</version>
+      <version>2.0.0</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

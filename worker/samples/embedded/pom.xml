@@ -10,7 +10,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
-    <lanekeeper.version>1.2.0</lanekeeper.version>
+    <lanekeeper.version>2.0.0</lanekeeper.version>
   </properties>
   <dependencyManagement>
     <dependencies>

@@ -13,7 +13,7 @@
   <name>Sample: Spring Boot shop</name>
   <properties>
     <java.version>25</java.version>
-    <lanekeeper.version>1.2.0</lanekeeper.version>
+    <lanekeeper.version>2.0.0</lanekeeper.version>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
   </properties>
