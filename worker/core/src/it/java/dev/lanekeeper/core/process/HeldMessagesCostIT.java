@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** No statement for a held message reads the other messages of its group. */
 class HeldMessagesCostIT {
-  private static final int HELD = 10_000;
   private static final int BATCH = 32;
   private static final GroupKey GROUP = ProcessingFixture.key("A");
 
@@ -37,13 +36,19 @@ class HeldMessagesCostIT {
       """;
 
   @ParameterizedTest
-  @CsvSource({"POSTGRESQL, false", "POSTGRESQL, true", "MARIADB, false", "MARIADB, true"})
-  void holdingRedrivingAndResumingReadFewRows(DatabaseProduct product, boolean isNumbered)
+  @CsvSource({
+    "POSTGRESQL, false, 1000",
+    "POSTGRESQL, false, 10000",
+    "POSTGRESQL, true, 10000",
+    "MARIADB, false, 10000",
+    "MARIADB, true, 10000"
+  })
+  void holdingRedrivingAndResumingReadFewRows(DatabaseProduct product, boolean isNumbered, int held)
       throws Exception {
     String url = TestDatabases.newUrl(product);
     try (ExaminedRows examined = new ExaminedRows(url);
         ProcessingFixture fixture = new ProcessingFixture(product, url, examined.database())) {
-      fixture.setMaxHeld(2 * HELD);
+      fixture.setMaxHeld(2 * held);
       fixture.setMessagesPerTransaction(BATCH);
       fixture.handlerDoes((_, _) -> {
         throw new RejectedMessageException("not yet");
@@ -51,11 +56,11 @@ class HeldMessagesCostIT {
       fixture.process(message(1, isNumbered));
       fixture.process(message(2, isNumbered));
       fixture.handlerSucceeds();
-      fixture.execute(COPY.formatted(TestDatabase.of(product).numbersTo(HELD - 2)));
-      fixture.execute("update message_group set held_count = " + HELD);
+      fixture.execute(COPY.formatted(TestDatabase.of(product).numbersTo(held - 2)));
+      fixture.execute("update message_group set held_count = " + held);
       examined.take();
 
-      assertThat(fixture.process(message(HELD + 1, isNumbered))).isInstanceOf(Outcome.Held.class);
+      assertThat(fixture.process(message(held + 1, isNumbered))).isInstanceOf(Outcome.Held.class);
       assertFewRows(examined);
 
       redrive(fixture, 1);

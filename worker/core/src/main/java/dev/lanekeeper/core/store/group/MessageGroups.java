@@ -50,7 +50,9 @@ public final class MessageGroups {
        where consumer_group = :consumer_group and topic = :topic and name = :message_group
       """;
 
-  private static final String LOCK =
+  private static final String LOCK = READ + "   for update";
+
+  private static final String LOCK_IF_FIRST =
       READ + "   and " + DeferredMessages.NONE_AHEAD + "   for update";
 
   private static final KeyLookup LOCK_ALL =
@@ -179,8 +181,10 @@ public final class MessageGroups {
    * group has a deferred message before the given position.
    */
   public Optional<MessageGroup> lockIfFirst(Handle handle, GroupKey key, long deferredPosition) {
+    // No deferred message precedes a held one.
+    String sql = deferredPosition == DeferredCopy.HELD_POSITION ? LOCK : LOCK_IF_FIRST;
     Supplier<Optional<MessageGroup>> lock =
-        () -> query(handle.createQuery(LOCK).bind("deferred_position", deferredPosition), key);
+        () -> query(handle.createQuery(sql).bind("deferred_position", deferredPosition), key);
     return lock.get()
         .or(() -> {
           Columns.bindGroup(handle.createUpdate(CREATE_IF_ABSENT), key)
