@@ -86,7 +86,8 @@ final class RetryReader {
                 settings.maxBytes(),
                 settings.receiving().maxBodyBytes())
             .stream()
-            .map(message -> message.withQueueOffset(Optional.empty()))
+            // A retry has lost its place in its queue, so nothing can have overtaken it.
+            .map(message -> message.withQueueOffset(Optional.empty()).fromQueue(null))
             .toList();
     int durable = own.isEmpty() ? 0 : dispatcher.dispatchRetries(own, isOwner);
     if (durable > 0) {

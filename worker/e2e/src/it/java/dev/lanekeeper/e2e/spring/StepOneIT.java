@@ -111,6 +111,9 @@ class StepOneIT {
     assertThat(service.rows("select 1 from inbox where queue_offset is not null"))
         .as("messages from the topic itself")
         .isEmpty();
+    assertThat(service.rows("select 1 from message_group where origin_queue is not null"))
+        .as("groups in which a retry could count as overtaken")
+        .isEmpty();
     assertThat(process.stdout())
         .contains("from the old listener's retry topic")
         .doesNotContain("ERROR")
