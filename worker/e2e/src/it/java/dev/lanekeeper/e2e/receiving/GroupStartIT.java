@@ -1,8 +1,11 @@
 package dev.lanekeeper.e2e.receiving;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.telemetry.LogEvent;
 import dev.lanekeeper.engine.Lanekeeper;
@@ -23,10 +26,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -137,6 +142,38 @@ class GroupStartIT {
       keeper.start();
       await().atMost(TIMEOUT).until(() -> groups.size() == 1 && broker.lag(name, name) == 0);
     }
+  }
+
+  @Test
+  void firstStartThatFailsInTheSetUpLeavesTheStartOpen() throws Exception {
+    PlainStream stream = stream(1);
+    stream.sendUnexpected("old", "plain", "finish");
+    MessageHandler broken =
+        new MessageHandler() {
+          @Override
+          public List<String> setUpStatements() {
+            return List.of("create table mistyped (");
+          }
+
+          @Override
+          public Optional<String> handle(Message message, Handle handle) {
+            return Optional.empty();
+          }
+        };
+    try (ApplicationPool pool =
+            ApplicationPool.open(ApplicationPool.Kind.HIKARI, database.url(), 4);
+        Lanekeeper keeper =
+            Lanekeeper.builder(pool.dataSource())
+                .set("mode", "pull")
+                .set("name-server", broker.nameServer())
+                .consumer(name, name, consumer -> consumer.handler(broken))
+                .build()) {
+      assertThatThrownBy(keeper::start).hasMessageContaining("mistyped");
+    }
+
+    applyAndStop(stream, stream.worker("--mode=pull", nameServer, "--start-from=end"));
+
+    assertThat(stream.applied("old")).isEmpty();
   }
 
   @Test

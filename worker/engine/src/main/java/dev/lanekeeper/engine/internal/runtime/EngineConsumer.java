@@ -85,6 +85,9 @@ public final class EngineConsumer implements LaneConsumer {
   /** Whether {@link #check} has passed for the worker that is created next. */
   private boolean isChecked;
 
+  /** The last step of the {@link GroupStart} that was checked. */
+  private Runnable recordStart = () -> {};
+
   EngineConsumer(
       ConsumerDefinition definition,
       KeyRuleCheck keyRules,
@@ -225,6 +228,7 @@ public final class EngineConsumer implements LaneConsumer {
       TrialTransaction.run(database, handlerJdbi(database), name, topic());
     }
     features(definition.with(settings), name, database).forEach(Feature::check);
+    recordStart = new GroupStart(definition.with(settings), name, database).check();
   }
 
   private ConsumerRules recordedRules(String name) {
@@ -250,6 +254,7 @@ public final class EngineConsumer implements LaneConsumer {
     SqlDatabase database = database();
     ConsumerSettings settings = settingsFor(database);
     new HandlerSetUp(database, expectedName()).run(definition.handler());
+    recordStart.run();
     String name = register();
     warnOfSecondTopic(database, name, topic(), settings.keyRules().keys());
     if (settings.isStrict()) {

@@ -40,16 +40,17 @@ record GroupStart(ConsumerDefinition consumer, String name, SqlDatabase database
   private static final Logger log = LoggerFactory.getLogger(GroupStart.class);
 
   /**
-   * Checks and records the start.
+   * Checks the start.
    *
+   * @return the step that records a first start. The record binds later starts, so it must wait
+   *     until this one is about to receive
    * @throws ProgramException if the consumer must not start
    */
-  void run() {
+  Runnable check() {
     Optional<Checkpoints.TopicState> state = state();
     Optional<StartFrom> given = consumer.settings().givenStart();
     if (state.isEmpty() && !hasReceived()) {
-      begin(given.orElseGet(this::defaultStart));
-      return;
+      return begin(given.orElseGet(this::defaultStart));
     }
     boolean hasSkipped =
         state.flatMap(Checkpoints.TopicState::start).equals(Optional.of(StartFrom.END));
@@ -58,12 +59,13 @@ record GroupStart(ConsumerDefinition consumer, String name, SqlDatabase database
         && state.filter(Checkpoints.TopicState::isFromFirst).isPresent()) {
       database.jdbi().useTransaction(starts()::acceptOffsets);
     }
+    return () -> {};
   }
 
-  private void begin(StartFrom start) {
+  private Runnable begin(StartFrom start) {
     Map<String, QueueStarts.First> queues = start == StartFrom.FIRST ? firstMessages() : Map.of();
     storeOffsets(start);
-    database.jdbi().useTransaction(handle -> starts().record(handle, start, queues));
+    return () -> database.jdbi().useTransaction(handle -> starts().record(handle, start, queues));
   }
 
   private StartFrom defaultStart() {

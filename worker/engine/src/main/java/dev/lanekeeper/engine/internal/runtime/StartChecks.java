@@ -14,7 +14,7 @@ import dev.lanekeeper.engine.internal.doctor.Doctor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the checks of {@code doctor} before a start, and then the {@link GroupStart}. Immutable. */
+/** Runs the checks of {@code doctor} before a start. Immutable. */
 final class StartChecks implements Feature {
   private static final Logger log = LoggerFactory.getLogger(StartChecks.class);
 
@@ -55,7 +55,6 @@ final class StartChecks implements Feature {
     if (settings.preflight() == Preflight.ENFORCE) {
       shared.markChecked(host, database);
     }
-    new GroupStart(definition, name, database).run();
     if (!settings.mode().countsDeliveries() && settings.get(CoreSettings.CAUTIOUS_START).isZero()) {
       log.warn(
           definition
