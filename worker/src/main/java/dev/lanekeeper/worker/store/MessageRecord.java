@@ -28,6 +28,15 @@ public record MessageRecord(
     return inbox.isEmpty() && held.isEmpty() && !isDeferred;
   }
 
+  /** Returns a copy with another {@link InboxEntry#overtakenSequence}. */
+  MessageRecord withOvertaken(long sequence) {
+    Optional<InboxEntry> changed =
+        inbox.map(it ->
+            new InboxEntry(
+                it.fate, it.messageGroup, it.sequence, it.fingerprint, it.appliedCount, sequence));
+    return new MessageRecord(number, changed, held, group, isDeferred);
+  }
+
   /**
    * A row of the inbox.
    *
