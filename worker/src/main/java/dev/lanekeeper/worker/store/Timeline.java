@@ -34,6 +34,9 @@ public final class Timeline {
    * <p>Fates follow {@code settlement}, the order of the commits. Their times can be equal in a
    * shared transaction, and can fall after a wait for a lock, so {@code sort_at} is the latest time
    * so far. {@code stage} orders events of the same time, so that a cause precedes its result.
+   *
+   * <p>The inbox is read with scalar subqueries. PostgreSQL can turn {@code not exists} into a join
+   * that reads all rows of the consumer group for each message.
    */
   private static final String OF_GROUP =
       """
@@ -54,12 +57,11 @@ public final class Timeline {
                where consumer_group = :consumer_group
                  and topic = :topic
                  and message_group = :message_group
-                 and not exists (select 1
-                                   from inbox known
-                                  where known.consumer_group = held.consumer_group
-                                    and known.source = held.source
-                                    and known.event_id = held.event_id
-                                    and known.message_id = held.message_id)
+                 and (select count(*) from inbox known force index (inbox_by_event)
+                       where known.consumer_group = held.consumer_group
+                         and known.source = held.source
+                         and known.event_id = held.event_id
+                         and known.message_id = held.message_id) = 0
                  and (why <> 'replaced'
                       or not exists (select 1
                                        from held_message corrected
@@ -75,12 +77,11 @@ public final class Timeline {
                where consumer_group = :consumer_group
                  and topic = :topic
                  and message_group = :message_group
-                 and not exists (select 1
-                                   from inbox known
-                                  where known.consumer_group = waiting.consumer_group
-                                    and known.source = waiting.source
-                                    and known.event_id = waiting.event_id
-                                    and known.message_id = waiting.message_id)
+                 and (select count(*) from inbox known force index (inbox_by_event)
+                       where known.consumer_group = waiting.consumer_group
+                         and known.source = waiting.source
+                         and known.event_id = waiting.event_id
+                         and known.message_id = waiting.message_id) = 0
               union all
               select done_at, done_at, action, '', null, null, null, 0, 1,
                      author, reason, false, null, null, done_at, 3, number
