@@ -23,6 +23,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
+import org.jdbi.v3.core.statement.Query;
 
 /**
  * Records unusual events of message groups, in the transaction that causes them. For some kinds of
@@ -55,9 +56,9 @@ public final class GroupHistory {
       new KeyLookup(
           """
           select newest.message_group, newest.number, newest.event, newest.why, newest.error,
-                 newest.source, newest.event_id, extent.row_count,
+                 newest.source, newest.event_id, extent.row_count, extent.first_number,
                  newest.first_at > current_timestamp - interval '1' hour as is_recent
-            from (select max(number) as last_number, count(*) as row_count
+            from (select min(number) as first_number, max(number) as last_number, count(*) as row_count
                     from (select message_group, number from group_history
                            where consumer_group = :consumer_group and topic = :topic
                              and message_group in (<keys>)
@@ -91,6 +92,8 @@ public final class GroupHistory {
               number("times", Entry::times)),
           Map.of("first_at", "current_timestamp", "last_at", "current_timestamp"));
 
+  private static final String DELETE = "delete from group_history where number = :number";
+
   private static final String DELETE_OLDEST =
       "delete from group_history\n"
           + OF_GROUP
@@ -99,6 +102,17 @@ public final class GroupHistory {
           + OF_GROUP
           + "                   order by number desc offset :most rows fetch first 1 row only) oldest)";
 
+  private static final String GROUP_OF_FATE =
+      """
+      select topic, message_group
+        from inbox
+       where consumer_group = :consumer_group and source = :source and event_id = :event_id
+      """;
+
+  /**
+   * Checks like {@link #LACKS_FATE}, but only in the first {@value #MAX_ROWS} rows. Further rows
+   * are earlier copies, so a replay of many dead letters would read more for each.
+   */
   private static final String COPY_FATE =
       """
       insert into group_history
@@ -108,9 +122,17 @@ public final class GroupHistory {
              '', 1, settled_at, settled_at
         from inbox known
        where consumer_group = :consumer_group and source = :source and event_id = :event_id
-         and
+         and not exists (select 1
+                           from (select source, event_id, event
+                                   from group_history force index (group_history_by_group)
+                                  where consumer_group = :consumer_group and topic = :topic
+                                    and message_group = :message_group
+                                  order by number
+                                  fetch first <rows> rows only) said
+                          where said.source = known.source and said.event_id = known.event_id
+                            and said.event in ('dead-lettered', known.fate))
       """
-          + LACKS_FATE;
+          .replace("<rows>", Integer.toString(MAX_ROWS));
 
   private record Entry(
       GroupKey group,
@@ -153,7 +175,7 @@ public final class GroupHistory {
     }
   }
 
-  private record Newest(Entry entry, long number, int rows, boolean isRepeated) {}
+  private record Newest(Entry entry, long number, long firstNumber, int rows, boolean isRepeated) {}
 
   /**
    * Records what happened to a message.
@@ -203,7 +225,11 @@ public final class GroupHistory {
 
   /** Keeps the fate of a dead letter whose inbox row a replay is about to replace. */
   public void keepFate(Handle handle, String consumerGroup, DedupKey key) {
-    Columns.bindKey(handle.createUpdate(COPY_FATE), consumerGroup, key).execute();
+    Query query = Columns.bindKey(handle.createQuery(GROUP_OF_FATE), consumerGroup, key);
+    for (GroupKey group : MessageGroups.groups(query, consumerGroup)) {
+      Columns.bindKey(Columns.bindGroup(handle.createUpdate(COPY_FATE), group), consumerGroup, key)
+          .execute();
+    }
   }
 
   /** Writes entries of different groups. */
@@ -216,7 +242,11 @@ public final class GroupHistory {
             .map((row, _) -> {
               Entry entry = requireNonNull(added.get(row.getString("message_group")));
               return new Newest(
-                  entry, row.getLong("number"), row.getInt("row_count"), entry.repeats(row));
+                  entry,
+                  row.getLong("number"),
+                  row.getLong("first_number"),
+                  row.getInt("row_count"),
+                  entry.repeats(row));
             })
             .list();
     try (PreparedBatch counts = handle.prepareBatch(COUNT)) {
@@ -227,7 +257,9 @@ public final class GroupHistory {
           Columns.bind(counts, ROWS.columns(), newest.entry())
               .bind("number", newest.number())
               .add();
-        } else if (newest.rows() >= MAX_ROWS) {
+        } else if (newest.rows() == MAX_ROWS) {
+          handle.createUpdate(DELETE).bind("number", newest.firstNumber()).execute();
+        } else if (newest.rows() > MAX_ROWS) {
           Columns.bindGroup(handle.createUpdate(DELETE_OLDEST), group)
               .bind("most", MAX_ROWS - 1)
               .execute();
