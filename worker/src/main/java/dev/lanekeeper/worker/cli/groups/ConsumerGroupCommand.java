@@ -85,11 +85,17 @@ public abstract class ConsumerGroupCommand extends ProgramCommand {
 
   /** Returns the dead letter of the given name, in the selected topic that has one. */
   final Optional<DeadLetters.DeadLetter> findDeadLetter(Jdbi jdbi, String name) {
+    return findDeadLetter(jdbi, groupOptions.topics(jdbi), name);
+  }
+
+  /** Does the same with the selected topics, which a command for many names reads only once. */
+  static Optional<DeadLetters.DeadLetter> findDeadLetter(
+      Jdbi jdbi, List<TopicConsumer> topics, String name) {
     Function<TopicConsumer, Optional<DeadLetters.DeadLetter>> find =
         topic -> new DeadLetters(jdbi).find(topic.name(), topic.topic(), name);
     return find.apply(
-        groupOptions.topicWith(
-            jdbi, "a dead letter " + name, topic -> find.apply(topic).isPresent()));
+        ConsumerGroupOptions.topicWith(
+            topics, "a dead letter " + name, topic -> find.apply(topic).isPresent()));
   }
 
   final ProgramException unknownDeadLetter(Jdbi jdbi, String name) {

@@ -117,7 +117,12 @@ public final class ConsumerGroupOptions {
    * @throws NotPossibleException if several topics have it
    */
   public TopicConsumer topicWith(Jdbi jdbi, String what, Predicate<TopicConsumer> has) {
-    List<TopicConsumer> all = topics(jdbi);
+    return topicWith(topics(jdbi), what, has);
+  }
+
+  /** Does the same with a result of {@link #topics}. */
+  static TopicConsumer topicWith(
+      List<TopicConsumer> all, String what, Predicate<TopicConsumer> has) {
     List<TopicConsumer> found = all.size() == 1 ? all : all.stream().filter(has).toList();
     NotPossibleException.unless(
         found.size() <= 1,

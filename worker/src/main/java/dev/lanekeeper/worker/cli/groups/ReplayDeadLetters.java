@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.engine.internal.operate.request.ItemResult;
 import dev.lanekeeper.engine.internal.operate.request.Request;
@@ -49,9 +50,10 @@ final class ReplayDeadLetters extends RequestCommand {
   @Override
   Integer run(Database database, LocalHandler handler) throws InterruptedException {
     Operator author = operator.operatorWithReason();
+    List<TopicConsumer> topics = groupOptions.topics(database.reading());
     List<RequestItem> items =
         names.stream()
-            .map(name -> findDeadLetter(database.reading(), name))
+            .map(name -> findDeadLetter(database.reading(), topics, name))
             .takeWhile(Optional::isPresent)
             .map(letter -> RequestItem.of(letter.orElseThrow()))
             .toList();

@@ -80,6 +80,8 @@ public final class OperatorActions {
   }
 
   Optional<Entry> find(Handle handle, OptionalLong number) {
-    return Rows.of(handle.createQuery(FIND).bind("number", number), Entry.class).findOne();
+    return number.isEmpty()
+        ? Optional.empty()
+        : Rows.of(handle.createQuery(FIND).bind("number", number), Entry.class).findOne();
   }
 }
