@@ -52,6 +52,21 @@ class BenchmarkIT {
   }
 
   @Test
+  void backlogOfAHotGroupIsComparedWithTheListener() throws Exception {
+    assertThat(runBriefly("--loads=one_group", "--groups=1", "--contenders=fifo_known_ids,single"))
+        .contains("| ÷ with known ids |", " 1 group,")
+        .containsPattern("\\| simple mode; one group \\|.* \\| \\d+\\.\\d\\d \\|\n");
+  }
+
+  @Test
+  void redriveIsComparedWithTheListener() throws Exception {
+    assertThat(runBriefly("--redrive=20", "--groups=50"))
+        .containsPattern("table of known ids \\| [1-9].* \\| 1\\.00 \\|")
+        .containsPattern("redrive in simple mode \\| [1-9]")
+        .contains("redrive in simple mode, shared transactions |");
+  }
+
+  @Test
   void crashesReportTheirWaitsAndTheThroughputAfterwards() throws Exception {
     assertThat(runBriefly("--crash=pull_killed,pull_restarted,batch"))
         .containsPattern("pull mode, killed \\| [1-9]")

@@ -73,7 +73,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "clean",
       description =
-          "The streams and handlers whose throughput is measured: ${COMPLETION-CANDIDATES}.")
+          "The streams and handlers whose throughput is measured, such as one_group for the backlog of a hot group: ${COMPLETION-CANDIDATES}.")
   private List<Load> loads = List.of();
 
   @Option(
@@ -93,6 +93,15 @@ public final class BenchmarkCommand implements Callable<Integer> {
       description =
           "Measures the recovery after a bad release has parked ${FALLBACK-VALUE} groups, or the given number.")
   private @Nullable Integer parkedGroups;
+
+  @Option(
+      names = "--redrive",
+      arity = "0..1",
+      fallbackValue = "20",
+      paramLabel = "MESSAGES",
+      description =
+          "Compares a redrive with the listener, for ${FALLBACK-VALUE} held messages in each of --groups, or the given number.")
+  private @Nullable Integer heldPerGroup;
 
   @Option(
       names = "--live",
@@ -305,6 +314,9 @@ public final class BenchmarkCommand implements Callable<Integer> {
       } else if (parkedGroups != null) {
         return new RecoverySeries(environment, contenderSettings(), goals)
             .run(databases, parkedGroups);
+      } else if (heldPerGroup != null) {
+        return new RedriveSeries(environment, workload, contenderSettings())
+            .run(databases, heldPerGroup);
       } else if (sentRecords != null) {
         return new SendingSeries(environment, workload, producerJar, goals).run(sentRecords);
       } else if (liveRate != null) {
@@ -371,6 +383,11 @@ public final class BenchmarkCommand implements Callable<Integer> {
     require(
         parkedGroups == null || parkedGroups >= FailureRun.MIN_GROUPS,
         "--recovery: give at least " + FailureRun.MIN_GROUPS + " groups");
+    require(
+        heldPerGroup == null
+            || (workload.groups >= FailureRun.MIN_GROUPS
+                && (long) heldPerGroup * workload.groups >= 1000),
+        "--redrive: give at least " + FailureRun.MIN_GROUPS + " groups, and 1000 messages in all");
     require(workload.hasValidHeap(), "--heap: give a number and m or g, such as 512m");
     require(
         ledgerSize != null || !databases.contains(DatabaseProduct.H2),
@@ -382,6 +399,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
         Stream.of(
                         crashes,
                         parkedGroups,
+                        heldPerGroup,
                         ledgerSize,
                         liveRate,
                         sentRecords,
@@ -391,10 +409,12 @@ public final class BenchmarkCommand implements Callable<Integer> {
                     .count()
                 + Stream.of(retention, isolation).filter(given -> given).count()
             <= 1,
-        "give only one of --crash, --isolation, --ledger, --live, --publish, --recovery, --retention, --sending and --sizing");
+        "give only one of --crash, --isolation, --ledger, --live, --publish, --recovery, --redrive, --retention, --sending and --sizing");
 
     if (baseline != null) {
       require(crashes == null, "--baseline: with --crash, give the other build as --worker-jar");
+      require(
+          heldPerGroup == null, "--baseline: with --redrive, give the other build as --worker-jar");
       requireJar("--baseline", baseline);
     }
     require(ledgerSize == null || ledgerSize >= 1000, "--ledger: give at least 1000 records");

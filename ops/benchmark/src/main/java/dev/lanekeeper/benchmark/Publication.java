@@ -13,6 +13,11 @@ enum Publication {
   BACKLOG(
       "--databases postgresql --contenders fifo_known_ids,single,shared,push,push_shared,pull_single,pull_shared"
           + " --steady-seconds 8"),
+  HOT(
+      "--loads one_group --groups 1 --databases postgresql"
+          + " --contenders fifo_known_ids,single,shared,push,push_shared,pull_single,pull_shared"
+          + " --steady-seconds 8"),
+  REDRIVE("--redrive 20 --databases postgresql"),
   ISOLATION(
       "--isolation --databases postgresql --workers 1 --variants f,e,d,b,p"
           + " --scenarios healthy,slow,hot,poison --steady-seconds 10"),

@@ -15,6 +15,7 @@ import dev.lanekeeper.benchmark.throughput.Topic;
 import dev.lanekeeper.benchmark.throughput.Traffic;
 import dev.lanekeeper.benchmark.throughput.WarmUp;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.output.CountText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,14 +47,16 @@ record ThroughputSeries(
   private static final int MIN_BUSY_HANDLERS = 180;
   private static final int MAX_STEP_ONE_ROUND_TRIPS = 6;
 
-  /** What a team would write instead of using simple or push mode. */
-  private static final Row KNOWN_IDS = new Row(Contender.FIFO_KNOWN_IDS, Load.CLEAN, false);
-
   private record Row(Contender contender, Load load, boolean isBaseline) {
     Row reference() {
       Comparison comparison = Comparison.of(load);
       Contender other = comparison.referenceOf(contender);
       return new Row(other, comparison.referenceLoad(), isBaseline && other.isWorker());
+    }
+
+    /** Returns what a team would write instead of using simple or push mode. */
+    Row withKnownIds() {
+      return new Row(Contender.FIFO_KNOWN_IDS, load, false);
     }
 
     Row inBaseline() {
@@ -105,9 +108,9 @@ record ThroughputSeries(
     }
     return tables
         + format(
-            "%d queues, %,d groups, concurrency %d; %s, then %d rounds of %d s; %s.",
+            "%d queues, %s, concurrency %d; %s, then %d rounds of %d s; %s.",
             workload.queues,
-            workload.groups,
+            CountText.of(workload.groups, "group"),
             workload.concurrency,
             WarmUp.describe(warmUps),
             workload.rounds,
@@ -186,7 +189,8 @@ record ThroughputSeries(
   }
 
   private Table table(Result result) {
-    boolean hasKnownIds = result.rounds.containsKey(KNOWN_IDS);
+    boolean hasKnownIds =
+        result.rounds.keySet().stream().anyMatch(row -> row.equals(row.withKnownIds()));
     Table table =
         new Table(
             result.database
@@ -207,8 +211,8 @@ record ThroughputSeries(
           format("%,.0f", total.perSecond()),
           micros(total));
       if (hasKnownIds) {
-        boolean isPeer = row.reference().equals(KNOWN_IDS.reference());
-        cells.add(isPeer ? spread("%.2f", result.ratios(row, KNOWN_IDS)) : "");
+        boolean isPeer = row.reference().equals(row.withKnownIds().reference());
+        cells.add(isPeer ? spread("%.2f", result.ratios(row, row.withKnownIds())) : "");
       }
       if (baseline.isPresent()) {
         cells.add(spread("%.2f", result.ratios(row, row.inBaseline())));

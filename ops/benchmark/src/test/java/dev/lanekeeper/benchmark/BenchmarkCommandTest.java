@@ -33,6 +33,8 @@ class BenchmarkCommandTest {
           --crash pull           | Unmatched argument
           --crash --isolation    | give only one of
           --crash --baseline a   | give the other build as --worker-jar
+          --redrive --groups 10  | --redrive: give at least 10 groups, and 1000 messages in all
+          --redrive --live       | give only one of
           --speed 9              | Unknown option
           """)
   void invalidOptionExitsWith64AndNamesTheValidValues(String arguments, String problem) {

@@ -125,6 +125,10 @@ public final class ConsumerGroup implements AutoCloseable {
     return load;
   }
 
+  boolean isWorker() {
+    return contender.isWorker();
+  }
+
   /** Starts one more process. */
   void start() throws IOException, URISyntaxException {
     start(List.of(), 0);

@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 
 /**
  * A backlog that new workers apply, either from the broker or after a bad release has parked all
@@ -16,6 +18,7 @@ import java.util.List;
 public record Rollback(
     int groups, int messages, int handlerMillis, int workers, boolean needsCommand) {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  private static final Duration ROW_POLL_INTERVAL = Duration.ofMillis(20);
 
   /**
    * How the workers have applied the backlog.
@@ -62,7 +65,7 @@ public record Rollback(
       started.add(group.start(List.of("-D" + Work.WAIT_PROPERTY + "=" + handlerMillis), 0));
     }
     for (JavaProcess worker : started) {
-      group.await(() -> Files.readString(worker.log()).contains("receiving:"), POLL_INTERVAL);
+      awaitReceiving(group, worker);
     }
     long start = System.nanoTime();
     group.setPaused(false);
@@ -73,6 +76,50 @@ public record Rollback(
     double seconds = (System.nanoTime() - start) / 1e9;
     group.verify();
     return new Result(seconds, started.getFirst().liveHeapMib());
+  }
+
+  /**
+   * Starts one consumer, and redrives its parked groups if it has any. Measures from the first row
+   * to the last, which leaves out the start of the processes.
+   */
+  public Drain drain(ConsumerGroup group) throws Exception {
+    HandlerTable table = group.table();
+    JavaProcess consumer = group.start(List.of(), 0);
+    FutureTask<Void> command =
+        new FutureTask<>(() -> {
+          group.redriveAll();
+          return null;
+        });
+    if (group.isWorker()) {
+      awaitReceiving(group, consumer);
+      Thread.ofVirtual().start(command);
+    }
+    awaitRows(group, 1, command);
+    Drain first = group.totals(() -> table.countAfter(0));
+    awaitRows(group, total(), command);
+    Drain drain = group.totals(() -> table.countAfter(0)).minus(first);
+    if (group.isWorker()) {
+      command.get();
+    }
+    group.verify();
+    return drain;
+  }
+
+  private static void awaitReceiving(ConsumerGroup group, JavaProcess worker) throws Exception {
+    group.await(() -> Files.readString(worker.log()).contains("receiving:"), POLL_INTERVAL);
+  }
+
+  /** Waits for rows in the handler's table, and throws if the command fails meanwhile. */
+  private static void awaitRows(ConsumerGroup group, int rows, Future<Void> command)
+      throws Exception {
+    group.await(
+        () -> {
+          if (command.isDone()) {
+            command.get();
+          }
+          return group.table().highestId() >= rows && group.table().countAfter(0) >= rows;
+        },
+        ROW_POLL_INTERVAL);
   }
 
   private int total() {
