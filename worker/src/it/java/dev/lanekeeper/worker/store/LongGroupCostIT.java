@@ -6,6 +6,8 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.MessageQueries;
+import dev.lanekeeper.core.store.MessageQueries.RowKey;
 import dev.lanekeeper.core.store.group.GroupHistory;
 import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.testing.ExaminedRows;
@@ -134,6 +136,17 @@ class LongGroupCostIT {
     assertThat(new DeadLetters(jdbi).find("tests", "test", "A/7")).isPresent();
 
     assertThat(examined.take()).hasSize(1);
+  }
+
+  @Test
+  void deadLettersAreReadByTheirPositions() {
+    addMessages(1, "rejected");
+
+    assertThat(new DeadLetters(jdbi).find("tests", "test", "A/7")).isPresent();
+    assertThat(new MessageQueries(jdbi, "tests").deadLetters(List.of(new RowKey(GROUP, 7))))
+        .hasSize(1);
+
+    assertFewerRowsThan(10);
   }
 
   private void addMessages(int step, String fate) {

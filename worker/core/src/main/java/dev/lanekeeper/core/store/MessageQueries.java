@@ -47,10 +47,11 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
           + UNKNOWN_EFFECT
           + "%')))\n";
 
+  /** {@code is true} keeps the condition from selecting the index of all dead letters. */
   private static final String DEAD_LETTER =
       "select * from held_message\n"
           + HeldMessages.AT_POSITION
-          + "   and status in ('dead', 'discarded')";
+          + "   and (status in ('dead', 'discarded')) is true";
 
   /** One part of a union, so that every database looks the row up by its key. */
   private static final String DEAD_LETTER_OF_PAGE =
@@ -58,7 +59,8 @@ public record MessageQueries(Jdbi jdbi, String consumerGroup) {
       select PLACE as place, dead.*
         from held_message dead
        where consumer_group = :consumer_group and topic = :topic_PLACE
-         and message_group = :message_group_PLACE and position = :position_PLACE and status = 'dead'
+         and message_group = :message_group_PLACE and position = :position_PLACE
+         and (status = 'dead') is true
       """;
 
   private static final String EFFECT_COLUMNS =
