@@ -2,8 +2,8 @@ package dev.lanekeeper.core.lane;
 
 import dev.lanekeeper.core.process.BatchLimits;
 import dev.lanekeeper.core.process.HandlerSlot;
-import dev.lanekeeper.core.schedule.TimeSource;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 
 /**
  * Runs {@link SideTask}s in a process without lanes, such as a command. Their batches have the same
@@ -12,15 +12,17 @@ import java.util.concurrent.Executor;
 public final class LocalTasks {
   private final Executor threads;
   private final BatchPolicy batches;
+  private final LongSupplier nanoTime;
 
-  public LocalTasks(Executor threads, BatchLimits limits) {
+  public LocalTasks(Executor threads, BatchLimits limits, LongSupplier nanoTime) {
     this.threads = threads;
-    this.batches = new BatchPolicy(limits, 1, TimeSource.SYSTEM::nanoTime);
+    this.batches = new BatchPolicy(limits, 1, nanoTime);
+    this.nanoTime = nanoTime;
   }
 
   public void execute(SideTask task) {
     threads.execute(() -> {
-      HandlerClock clock = new HandlerClock(TimeSource.SYSTEM::nanoTime);
+      HandlerClock clock = new HandlerClock(nanoTime);
       SideSlot slot = new SideSlot(HandlerSlot.NONE, clock, batches, () -> false);
       task.run(slot);
       slot.end();

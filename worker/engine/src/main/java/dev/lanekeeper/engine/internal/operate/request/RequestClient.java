@@ -89,7 +89,7 @@ public final class RequestClient implements AutoCloseable {
             database,
             consumerGroup,
             UUID.randomUUID().toString(),
-            RequestHandlers.oneAtATime(worker.orElse(handlers)),
+            RequestHandlers.oneAtATime(worker.orElse(handlers), TimeSource.SYSTEM::nanoTime),
             _ -> {},
             TimeSource.SYSTEM::nanoTime);
   }

@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * Where a process runs the steps of requests. Immutable.
@@ -34,8 +35,8 @@ public record RequestHandlers(
   }
 
   /** Returns those of a command, which does not know what concurrency the handler allows. */
-  static RequestHandlers oneAtATime(Executor threads) {
+  static RequestHandlers oneAtATime(Executor threads, LongSupplier nanoTime) {
     return new RequestHandlers(
-        1, limits -> new LocalTasks(threads, limits)::execute, () -> false, () -> false);
+        1, limits -> new LocalTasks(threads, limits, nanoTime)::execute, () -> false, () -> false);
   }
 }
