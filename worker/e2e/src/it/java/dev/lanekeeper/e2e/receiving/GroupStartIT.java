@@ -131,14 +131,8 @@ class GroupStartIT {
     List<String> groups = new CopyOnWriteArrayList<>();
     NonTransactionalHandler listener = message -> groups.add(message.messageGroup());
 
-    try (ApplicationPool pool =
-            ApplicationPool.open(ApplicationPool.Kind.HIKARI, database.url(), 4);
-        Lanekeeper keeper =
-            Lanekeeper.builder(pool.dataSource())
-                .set("mode", "pull")
-                .set("name-server", broker.nameServer())
-                .consumer(name, name, consumer -> consumer.handler(listener))
-                .build()) {
+    try (ApplicationPool pool = pool();
+        Lanekeeper keeper = pulling(pool, listener)) {
       keeper.start();
       await().atMost(TIMEOUT).until(() -> groups.size() == 1 && broker.lag(name, name) == 0);
     }
@@ -160,14 +154,8 @@ class GroupStartIT {
             return Optional.empty();
           }
         };
-    try (ApplicationPool pool =
-            ApplicationPool.open(ApplicationPool.Kind.HIKARI, database.url(), 4);
-        Lanekeeper keeper =
-            Lanekeeper.builder(pool.dataSource())
-                .set("mode", "pull")
-                .set("name-server", broker.nameServer())
-                .consumer(name, name, consumer -> consumer.handler(broken))
-                .build()) {
+    try (ApplicationPool pool = pool();
+        Lanekeeper keeper = pulling(pool, broken)) {
       assertThatThrownBy(keeper::start).hasMessageContaining("mistyped");
     }
 
@@ -234,6 +222,18 @@ class GroupStartIT {
     }
 
     assertThat(database.query("select evidence from commit_loss")).isEmpty();
+  }
+
+  private ApplicationPool pool() {
+    return ApplicationPool.open(ApplicationPool.Kind.HIKARI, database.url(), 4);
+  }
+
+  private Lanekeeper pulling(ApplicationPool pool, MessageHandler handler) {
+    return Lanekeeper.builder(pool.dataSource())
+        .set("mode", "pull")
+        .set("name-server", broker.nameServer())
+        .consumer(name, name, consumer -> consumer.handler(handler))
+        .build();
   }
 
   private PlainStream stream(int queues) throws Exception {
