@@ -14,7 +14,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
@@ -31,17 +30,6 @@ public final class Digests {
   static final String COLUMNS =
       "id_high, id_low, fate_code, settled_minute, content_hash, json_hash, type_hash,"
           + " hashed_as_bytes";
-
-  /**
-   * Ends a statement on PostgreSQL whose part {@code inserted} returns the new inbox rows. Selects
-   * their number, or -1 if a digest may exist. The function reads with a snapshot of its own, and
-   * its argument needs the count, so that it runs after the inserts.
-   */
-  private static final String COUNT_UNLESS_KNOWN =
-      """
-      select case when has_inbox_digest(case when total >= 0 then %s end) then -1 else total end
-        from (select count(*) as total from inserted) counted
-      """;
 
   /** Looks up each id by itself, as {@code KeyLookup} does. */
   private static final String FROM_ARRAY =
@@ -91,11 +79,6 @@ public final class Digests {
   /** Returns whether one of the messages has a digest. */
   public boolean hasAny(Handle handle, List<IncomingMessage> messages) {
     return !findAll(handle, messages.stream().map(IncomingMessage::digestId).toList()).isEmpty();
-  }
-
-  /** Returns {@link #COUNT_UNLESS_KNOWN} for an array with the first halves of ids. */
-  static String countUnlessKnown(String idHighs) {
-    return String.format(Locale.ROOT, COUNT_UNLESS_KNOWN, idHighs);
   }
 
   /** Returns the end of a query for the digests that have the first half of one of the ids. */

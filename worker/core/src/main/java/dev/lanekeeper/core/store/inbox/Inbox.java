@@ -84,9 +84,16 @@ public final class Inbox {
       " union all select null, null, null, null, null, null, null, null, null, null, null, null, "
           + Digests.COLUMNS;
 
+  /**
+   * Selects the number of new rows, or -1 if a digest may exist. The function reads with a snapshot
+   * of its own, and its argument needs the count, so that it runs after the inserts.
+   */
   private static final String APPLY_ALL_UNLESS_KNOWN =
-      "with inserted as (insert into %s (%s) %s on conflict do nothing returning 1) "
-          + Digests.countUnlessKnown("?::int8[]");
+      """
+      with inserted as (insert into %s (%s) %s on conflict do nothing returning 1)
+      select case when has_inbox_digest(case when total >= 0 then ?::int8[] end) then -1 else total end
+        from (select count(*) as total from inserted) counted
+      """;
 
   private static final String KEY_OF_HELD =
       "select source, event_id from held_message\n" + HeldMessages.AT_POSITION;

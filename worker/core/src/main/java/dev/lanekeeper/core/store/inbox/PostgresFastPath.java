@@ -22,13 +22,13 @@ import org.jdbi.v3.core.Handle;
  * update} and {@code on conflict do update} wait for the row's lock and then evaluate its newest
  * version, and {@code on conflict do nothing} also detects rows that are not in the snapshot
  * (https://www.postgresql.org/docs/current/transaction-iso.html#XACT-READ-COMMITTED). Only the
- * search for a {@linkplain Digests digest} needs a later snapshot, and takes one.
+ * search for a {@linkplain Digests digest} needs a later snapshot. Its function takes one, and
+ * {@code returning} calls it after the insert.
  */
 final class PostgresFastPath implements FastPath {
 
   private static final String INSERT_INBOX =
       """
-      , inserted as (
       insert into inbox
         (consumer_group, source, event_id, type, topic, message_group, sequence, fingerprint,
          fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id,
@@ -40,9 +40,8 @@ final class PostgresFastPath implements FastPath {
              :json_fingerprint, :message_keys, :queue_name, :queue_offset
         from advanced
       on conflict do nothing
-      returning 1)
-      """
-          + Digests.countUnlessKnown("array[:id_high]");
+      returning case when has_inbox_digest(array[:id_high]) then 0 else 1 end
+      """;
 
   /** The statement for a message that may start a group. Creates the group or advances it. */
   private static final String ENTER_FIRST =

@@ -1,6 +1,7 @@
 package dev.lanekeeper.core.store.sql;
 
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.jdbi.v3.core.statement.ParsedParameters;
 import org.jdbi.v3.core.statement.ParsedSql;
@@ -29,9 +30,15 @@ final class DirectBinding {
     return bind(update, parameters).execute();
   }
 
-  /** Does the same for a query whose result is one number. */
+  /** Does the same for a query whose result is one number. No row counts as 0. */
   static int count(Query query, Parameters parameters) {
-    return bind(query, parameters).map((row, _) -> row.getInt(1)).one();
+    return bind(query, parameters)
+        .execute((statement, context) -> {
+          try (context;
+              ResultSet row = statement.get().getResultSet()) {
+            return row.next() ? row.getInt(1) : 0;
+          }
+        });
   }
 
   private static <S extends SqlStatement<S>> S bind(S statement, Parameters parameters) {

@@ -31,7 +31,7 @@ public final class RowStatement<T> {
     this.sql = PARAMETER.matcher(named).replaceAll("?");
   }
 
-  /** Runs the statement, and returns the one number that it selects. */
+  /** Runs the statement, and returns the one number that it selects, or 0 without a row. */
   public int count(Handle handle, T row) {
     return DirectBinding.count(
         handle.createQuery(sql),
