@@ -68,6 +68,7 @@ class HeldMessagesCostIT {
       redrive(fixture, 1);
       redrive(fixture, BATCH);
       fixture.execute("update message_group set state = 'waiting', reason = null");
+      assertThat(fixture.groupsToDrain()).containsExactly(GROUP);
       assertThat(fixture.drainNext(GROUP, TestDelivery.repeated()))
           .isEqualTo(new Outcome.Applied(true));
       assertFewRows(examined);

@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.store.consumer;
 
+import dev.lanekeeper.core.store.held.HeldMessages;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.EnumSet;
@@ -56,14 +57,10 @@ public final class PendingWork {
              exists (select 1 from unordered_message
                       where consumer_group = own.consumer_group) as has_unordered,
              exists (select 1 from message_group known
-                       join held_message held
-                         on held.consumer_group = known.consumer_group and held.topic = known.topic
-                        and held.message_group = known.name
                       where known.consumer_group = own.consumer_group
                         and known.state in ('waiting', 'parked')
                         and (known.state = 'waiting' or known.reason = 'gap')
-                        and held.status = 'held'
-                        and (held.sequence is null or held.sequence <= known.last_sequence + 1))
+                        and HAS_NEXT)
                as has_next_held,
              exists (select 1 from known_broker
                       where consumer_group = own.consumer_group
@@ -82,7 +79,8 @@ public final class PendingWork {
         from worker own
        where own.consumer_group in (<consumer_groups>) and own.id in (<ids>)
        fetch first :limit rows only
-      """;
+      """
+          .replace("HAS_NEXT", HeldMessages.HAS_NEXT);
 
   private PendingWork() {}
 

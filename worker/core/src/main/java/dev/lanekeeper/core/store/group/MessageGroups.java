@@ -8,6 +8,7 @@ import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.Origin;
 import dev.lanekeeper.core.store.deferred.DeferredCopy;
 import dev.lanekeeper.core.store.deferred.DeferredMessages;
+import dev.lanekeeper.core.store.held.HeldMessages;
 import dev.lanekeeper.core.store.sql.Column;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.core.store.sql.KeyLookup;
@@ -138,17 +139,11 @@ public final class MessageGroups {
 
   private static final String GROUPS_TO_DRAIN =
       """
-      select distinct held.topic, held.message_group
-        from held_message held
-        join message_group known
-          on known.consumer_group = held.consumer_group
-         and known.topic = held.topic
-         and known.name = held.message_group
-       where held.consumer_group = :consumer_group
-         and held.status = 'held'
-         and known.state in ('open', 'waiting')
-         and (held.sequence is null or held.sequence <= known.last_sequence + 1)
-      """;
+      select topic, name as message_group
+        from message_group known
+       where consumer_group = :consumer_group and state = 'waiting' and
+      """
+          + HeldMessages.HAS_NEXT;
 
   private static final String NOW = "select current_timestamp";
 

@@ -81,6 +81,17 @@ public final class HeldMessages {
        order by consumer_group, status, topic, message_group, sequence nulls first, position
       """;
 
+  /** The condition that the first held message of the group {@code known} waits for no other. */
+  public static final String HAS_NEXT =
+      """
+      (select coalesce(sequence, known.last_sequence)
+         from held_message force index (held_message_in_order)
+        where consumer_group = known.consumer_group and topic = known.topic
+          and message_group = known.name and status = 'held'
+        order by consumer_group, status, topic, message_group, sequence nulls first, position
+        fetch first 1 row only) <= known.last_sequence + 1
+      """;
+
   private static final String FIRST = "select *" + IN_ORDER + " fetch first 1 row only";
 
   private static final String STATUS = "select status from held_message\n" + AT_POSITION;
