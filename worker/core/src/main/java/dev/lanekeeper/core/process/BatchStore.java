@@ -5,7 +5,6 @@ import dev.lanekeeper.core.config.InboxBody;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.IncomingMessage;
 import dev.lanekeeper.core.store.deferred.DeferredMessages;
-import dev.lanekeeper.core.store.deferred.DeferredMessages.Extent;
 import dev.lanekeeper.core.store.group.GroupState;
 import dev.lanekeeper.core.store.group.MessageGroup;
 import dev.lanekeeper.core.store.group.MessageGroups;
@@ -58,7 +57,7 @@ record BatchStore(BatchInbox batchInbox, GroupRules rules, GroupStore store, Inb
     if (keys.isEmpty()) {
       return new BatchPlan.Apply(batch, Map.of(), List.of(), false);
     }
-    Map<String, Extent> deferred = new DeferredMessages().extents(handle, keys);
+    Map<String, Long> deferred = new DeferredMessages().firstPositions(handle, keys);
     Set<Attempt> behind = behindDeferred(batch, deferred);
     if (!behind.isEmpty()) {
       return new BatchPlan.RollBack(behind);
@@ -108,13 +107,13 @@ record BatchStore(BatchInbox batchInbox, GroupRules rules, GroupStore store, Inb
   }
 
   /** Returns each group's first message if a deferred one precedes it. */
-  private static Set<Attempt> behindDeferred(List<Attempt> batch, Map<String, Extent> deferred) {
+  private static Set<Attempt> behindDeferred(List<Attempt> batch, Map<String, Long> deferred) {
     Set<Attempt> behind = new HashSet<>();
-    Map<String, Extent> unchecked = new HashMap<>(deferred);
+    Map<String, Long> unchecked = new HashMap<>(deferred);
     for (Attempt attempt : batch) {
       // A lease gets its position before the commit of its row, so it is read after the query.
-      Extent extent = unchecked.remove(attempt.key().name());
-      if (extent != null && extent.firstPosition() < attempt.envelope().lease().position()) {
+      Long first = unchecked.remove(attempt.key().name());
+      if (first != null && first < attempt.envelope().lease().position()) {
         behind.add(attempt);
       }
     }
@@ -182,7 +181,7 @@ record BatchStore(BatchInbox batchInbox, GroupRules rules, GroupStore store, Inb
   private List<Attempt> findNext(
       Handle handle,
       List<Attempt> upcoming,
-      Map<String, Extent> deferred,
+      Map<String, Long> deferred,
       Map<String, MessageGroup> rows) {
     Set<Attempt> behind = behindDeferred(upcoming, deferred);
     Map<DedupKey, KnownMessage> known =

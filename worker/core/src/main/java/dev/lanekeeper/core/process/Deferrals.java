@@ -256,7 +256,7 @@ public final class Deferrals {
   }
 
   private List<GroupKey> withoutMessages(Handle handle, List<GroupKey> keys) {
-    Set<String> withMessages = messages.extents(handle, keys).keySet();
+    Set<String> withMessages = messages.firstPositions(handle, keys).keySet();
     return keys.stream().filter(key -> !withMessages.contains(key.name())).toList();
   }
 

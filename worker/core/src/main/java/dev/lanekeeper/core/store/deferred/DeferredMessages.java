@@ -98,11 +98,26 @@ public final class DeferredMessages {
   private static final KeyLookup EXTENTS =
       new KeyLookup(
           """
-          select message_group, count(*) as messages, min(position) as first_position,
-                     max(position) as last_position
+          select message_group, count(*) as messages, max(position) as last_position
             from deferred_message
            where consumer_group = :consumer_group and topic = :topic and message_group in (<keys>)
            group by message_group
+          """);
+
+  /** With {@code group by}, PostgreSQL would read all rows of each group. */
+  private static final KeyLookup FIRST_POSITIONS =
+      new KeyLookup(
+          """
+          select message_group, min(position) as position
+            from deferred_message
+           where consumer_group = :consumer_group and topic = :topic and message_group in (<keys>)
+           group by consumer_group, topic, message_group
+          """,
+          """
+          select message_group, position
+            from deferred_message
+           where consumer_group = :consumer_group and topic = :topic and message_group = wanted_key
+           order by position limit 1
           """);
 
   private static final String GROUPS =
@@ -185,8 +200,8 @@ public final class DeferredMessages {
         .findFirst();
   }
 
-  /** How many deferred messages a group has, and the positions of the first and the last. */
-  public record Extent(int messages, long firstPosition, long lastPosition) {}
+  /** How many deferred messages a group has, and the position of the last. */
+  public record Extent(int messages, long lastPosition) {}
 
   /** Returns those of the given groups of one topic that have deferred messages, by name. */
   public Map<String, Extent> extents(Handle handle, List<GroupKey> keys) {
@@ -195,10 +210,15 @@ public final class DeferredMessages {
         .map((row, _) ->
             Map.entry(
                 row.getString("message_group"),
-                new Extent(
-                    row.getInt("messages"),
-                    row.getLong("first_position"),
-                    row.getLong("last_position"))))
+                new Extent(row.getInt("messages"), row.getLong("last_position"))))
+        .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
+  }
+
+  /** Returns the first position of each of these groups that has deferred messages, by name. */
+  public Map<String, Long> firstPositions(Handle handle, List<GroupKey> keys) {
+    return FIRST_POSITIONS
+        .ofGroups(handle, keys)
+        .map((row, _) -> Map.entry(row.getString("message_group"), row.getLong("position")))
         .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
   }
 

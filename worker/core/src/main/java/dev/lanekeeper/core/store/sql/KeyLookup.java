@@ -36,13 +36,24 @@ public final class KeyLookup {
     this(sql, false);
   }
 
+  /**
+   * Creates a lookup for which PostgreSQL has a query of its own.
+   *
+   * @param each the query for the one key {@code wanted_key}
+   */
+  public KeyLookup(String withList, String each) {
+    this(withList, each, false);
+  }
+
   private KeyLookup(String sql, boolean beginsBatch) {
+    this(sql, sql.replace("in (<keys>)", "= wanted_key"), beginsBatch);
+  }
+
+  private KeyLookup(String withList, String each, boolean beginsBatch) {
     this.beginsBatch = beginsBatch;
-    this.withList = sql;
+    this.withList = withList;
     // Either clause keeps the planner from turning the lookups into a join.
-    String each =
-        sql.replace("in (<keys>)", "= wanted_key")
-            + (sql.contains("for update") ? "" : " offset 0");
+    String fence = each.contains("for update") ? "" : " offset 0";
     this.withArray =
         "select found.* from (select "
             + KEYS.unnest(":keys")
@@ -50,6 +61,7 @@ public final class KeyLookup {
             + (beginsBatch ? BEGIN_BATCH : "")
             + ") wanted, lateral ("
             + each
+            + fence
             + ") found";
   }
 
