@@ -21,8 +21,9 @@ final class OutboxGroupPurge {
       """
       select message_group, last_sequence, current_timestamp as now,
              case when idle_sequence = last_sequence then idle_since end as idle_since,
-             (select min(sequence) from outbox
-               where topic = sent.topic and message_group = sent.message_group) is null as is_idle
+             (select sequence from outbox
+               where topic = sent.topic and message_group = sent.message_group
+               order by sequence fetch first 1 row only) is null as is_idle
         from outbox_sent sent
        where topic = :topic and message_group > :after
        order by message_group

@@ -39,11 +39,19 @@ record OutboxRows(String topic) {
                 from outbox head force index (primary)
                where head.topic = unsent.topic
                  and head.message_group = unsent.message_group
-                 and head.sequence = LAST_SENT + 1)
+                 and IS_NEXT)
        order by number
        fetch first :page rows only
-      """
-          .replace("LAST_SENT", LAST_SENT);
+      """;
+
+  private static final String UNSENT_BY_KEY = unsentSql("head.sequence = LAST_SENT + 1");
+
+  /**
+   * PostgreSQL ignores {@code force index}, and may search all rows of the topic in {@code
+   * outbox_key}. Only the primary key has this order.
+   */
+  private static final String UNSENT_BY_ORDER =
+      unsentSql("head.sequence between LAST_SENT + 1 and LAST_SENT + 1 order by head.sequence");
 
   private static final String IS_UNSENT =
       """
@@ -129,11 +137,15 @@ record OutboxRows(String topic) {
         > 0;
   }
 
+  private static String unsentSql(String isNext) {
+    return UNSENT.replace("IS_NEXT", isNext).replace("LAST_SENT", LAST_SENT);
+  }
+
   private ResultIterable<OutboxRow> query(
       Handle transaction, long after, int page, Collection<String> excluded) {
     Query query =
         transaction
-            .createQuery(UNSENT)
+            .createQuery(IndexScans.isPostgres(transaction) ? UNSENT_BY_ORDER : UNSENT_BY_KEY)
             .setFetchSize(FETCH_SIZE)
             .bind("topic", topic)
             .bind("after", after)

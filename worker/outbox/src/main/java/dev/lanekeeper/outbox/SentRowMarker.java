@@ -14,7 +14,11 @@ import org.jdbi.v3.core.statement.PreparedBatch;
  * (ops/adr/0006). Thread-safe.
  */
 record SentRowMarker(String topic) {
-  /** {@code is true} keeps the condition from selecting the index of all unsent rows. */
+  /**
+   * The number is for PostgreSQL. Without statistics about the topic, it would pass over the
+   * primary key for {@code outbox_key}, and read all rows of the topic. It prefers the index of
+   * unsent rows.
+   */
   private static final String MARK =
       """
       update outbox
@@ -22,7 +26,8 @@ record SentRowMarker(String topic) {
        where topic = :topic
          and message_group = :message_group
          and sequence = :sequence
-         and (sent_at is null) is true
+         and number = :number
+         and sent_at is null
       """;
 
   private static final String BEGIN_GROUP =
@@ -59,7 +64,7 @@ record SentRowMarker(String topic) {
     List<OutboxRow> inOrder = confirmed.stream().sorted(LOCK_ORDER).toList();
     handle.useTransaction(transaction -> {
       PreparedBatch marks = transaction.prepareBatch(MARK);
-      inOrder.forEach(row -> bind(marks, row).add());
+      inOrder.forEach(row -> bind(marks, row).bind("number", row.number()).add());
       marks.execute();
       advance(transaction, inOrder);
     });

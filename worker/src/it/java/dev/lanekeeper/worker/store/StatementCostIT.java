@@ -71,7 +71,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * messages belong to one group. The stale statistics know neither expired nor unsent rows.
  */
 @Timeout(600)
-@Tag("long")
 class StatementCostIT {
   private static final int ROWS = 1000;
 
@@ -107,12 +106,14 @@ class StatementCostIT {
 
   private int round;
 
+  @Tag("long")
   @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   void costDoesNotGrowWithTheTables(DatabaseProduct product) throws Exception {
     assertConstantCost(TestDatabases.newUrl(product));
   }
 
+  @Tag("long")
   @Test
   void costDoesNotGrowOnMySql() throws Exception {
     try (MySqlServer server = MySqlServer.start("--cte-max-recursion-depth=100000")) {
@@ -121,6 +122,7 @@ class StatementCostIT {
   }
 
   /** PostgreSQL keeps the plan of a prepared statement until its table is analyzed. */
+  @Tag("long")
   @Test
   void batchesStayCheapWithPlansForEmptyTables() throws Exception {
     try (ExaminedRows examined =
@@ -139,6 +141,22 @@ class StatementCostIT {
       assertThat(examined.take())
           .isNotEmpty()
           .allSatisfy((sql, rows) -> assertThat(rows).as(sql).isLessThan(10L * BATCH));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+  void relayReadsOnlyItsPageOfATopicWithoutStatistics(DatabaseProduct product) throws Exception {
+    try (ExaminedRows examined = new ExaminedRows(TestDatabases.newUrl(product))) {
+      addUnsent(examined.database(), "new", 200, 3 * ROWS);
+      examined.take();
+
+      relay(examined.database());
+
+      assertThat(examined.take().entrySet())
+          .filteredOn(statement -> COUNTING.stream().noneMatch(statement.getKey()::startsWith))
+          .isNotEmpty()
+          .allMatch(statement -> statement.getValue() < ROWS);
     }
   }
 
@@ -214,13 +232,17 @@ class StatementCostIT {
   private static void addBacklog(Database database, String name, int rows) throws IOException {
     fill(database, name, 99, rows);
     for (int groups : List.of(200, rows / 6)) {
-      String sql =
-          INSERT_UNSENT
-              .replace("<name>", name + "-of-" + groups + "-")
-              .replace("<groups>", Integer.toString(groups))
-              .replace("<numbers>", TestDatabase.of(database.product()).numbersTo(rows / 2));
-      database.withoutTimeLimits().useHandle(handle -> handle.execute(sql));
+      addUnsent(database, name, groups, rows / 2);
     }
+  }
+
+  private static void addUnsent(Database database, String name, int groups, int rows) {
+    String sql =
+        INSERT_UNSENT
+            .replace("<name>", name + "-of-" + groups + "-")
+            .replace("<groups>", Integer.toString(groups))
+            .replace("<numbers>", TestDatabase.of(database.product()).numbersTo(rows));
+    database.withoutTimeLimits().useHandle(handle -> handle.execute(sql));
   }
 
   private Map<String, Long> measure(ExaminedRows examined) throws Exception {

@@ -36,7 +36,7 @@ public final class IndexScans {
     });
   }
 
-  private static boolean isPostgres(Handle handle) {
+  public static boolean isPostgres(Handle handle) {
     try {
       return handle.getConnection().getMetaData().getDatabaseProductName().equals("PostgreSQL");
     } catch (SQLException failure) {
