@@ -100,9 +100,7 @@ class LongGroupCostIT {
     jdbi.useTransaction(
         handle -> assertThat(new Timeline().last(handle, GROUP, Period.ALL, 10)).hasSize(10));
 
-    // MariaDB computes the running maximum of the times anew for each row.
-    boolean isMariaDb = examined.database().product() == DatabaseProduct.MARIADB;
-    assertFewerRowsThan(30 * MESSAGES + (isMariaDb ? MESSAGES * MESSAGES / 2 : 0));
+    assertFewerRowsThan(30 * MESSAGES);
   }
 
   @Test

@@ -10,8 +10,10 @@ import dev.lanekeeper.core.store.inbox.Fate;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,23 +30,21 @@ import org.jdbi.v3.core.statement.Query;
 public final class Timeline {
 
   /**
-   * Selects the events of one group. A message gets one {@code received} event, even if it is in
-   * several tables, or if its original payload was kept after a correction.
+   * Selects the last events of one group, except fates. A message gets one {@code received} event,
+   * even if it is in several tables, or if its original payload was kept after a correction.
    *
-   * <p>Fates follow {@code settlement}, the order of the commits. Their times can be equal in a
-   * shared transaction, and can fall after a wait for a lock, so {@code sort_at} is the latest time
-   * so far. {@code stage} orders events of the same time, so that a cause precedes its result.
+   * <p>{@code stage} orders events of the same time, so that a cause precedes its result.
    *
    * <p>The inbox is read with scalar subqueries. PostgreSQL can turn {@code not exists} into a join
    * that reads all rows of the consumer group for each message.
    */
-  private static final String OF_GROUP =
+  private static final String OTHER_EVENTS =
       """
       select *
         from (select received_at as first_at, received_at as last_at, 'received' as event,
                      '' as why, source, event_id, sequence, 0 as attempts, 1 as times,
                      '' as author, '' as detail, false as is_fate, queue_name, queue_offset,
-                     received_at as sort_at, 0 as stage, coalesce(settlement, 0) as place
+                     0 as stage, coalesce(settlement, 0) as place
                 from inbox
                where consumer_group = :consumer_group
                  and topic = :topic
@@ -52,7 +52,7 @@ public final class Timeline {
                  and source <> 'lanekeeper:skipped-gap'
               union all
               select received_at, received_at, 'received', '', source, event_id, sequence, 0, 1,
-                     '', '', false, queue_name, queue_offset, received_at, 1, position
+                     '', '', false, queue_name, queue_offset, 1, position
                 from held_message held
                where consumer_group = :consumer_group
                  and topic = :topic
@@ -72,7 +72,7 @@ public final class Timeline {
                                         and corrected.position < held.position))
               union all
               select received_at, received_at, 'received', '', source, event_id, null, 0, 1,
-                     '', '', false, queue_name, queue_offset, received_at, 2, position
+                     '', '', false, queue_name, queue_offset, 2, position
                 from deferred_message waiting
                where consumer_group = :consumer_group
                  and topic = :topic
@@ -84,38 +84,44 @@ public final class Timeline {
                          and known.message_id = waiting.message_id) = 0
               union all
               select done_at, done_at, action, '', null, null, null, 0, 1,
-                     author, reason, false, null, null, done_at, 3, number
+                     author, reason, false, null, null, 3, number
                 from operator_action
                where consumer_group = :consumer_group
                  and topic = :topic
                  and message_group = :message_group
               union all
               select first_at, last_at, event, why, source, event_id, sequence, attempts, times,
-                     '', error, false, null, null, first_at,
+                     '', error, false, null, null,
                      case when event = 'duplicate' then 6 else 4 end, number
                 from group_history
                where consumer_group = :consumer_group
                  and topic = :topic
                  and message_group = :message_group
-              union all
-              select settled_at, settled_at, fate, '', source, event_id, sequence, attempts, 1,
-                     '', '', true, null, null,
-                     max(settled_at) over (order by settlement nulls first, settled_at),
-                     5, coalesce(settlement, 0)
-                from inbox known
-               where consumer_group = :consumer_group
-                 and topic = :topic
-                 and message_group = :message_group
-                 and source <> 'lanekeeper:skipped-gap'
-                 and (fate = 'applied' or
+             ) happened
+       where last_at >= :since and first_at < :until
+       order by first_at desc, stage desc, place desc, sequence desc
+       fetch first :max_rows rows only
+      """;
+
+  private static final String FATES =
       """
-          + GroupHistory.LACKS_FATE
-          + """
-                     )) happened
-           where last_at >= :since and first_at < :until
-           order by sort_at desc, stage desc, place desc, sequence desc
-           fetch first :max_rows rows only
-          """;
+      select settled_at as first_at, settled_at as last_at, fate as event, '' as why, source, event_id,
+             sequence, attempts, 1 as times, '' as author, '' as detail, true as is_fate, queue_name,
+             queue_offset, 5 as stage
+        from inbox known
+       where consumer_group = :consumer_group
+         and topic = :topic
+         and message_group = :message_group
+         and source <> 'lanekeeper:skipped-gap'
+         and settled_at >= :since and settled_at < :until
+         and (fate = 'applied' or LACKS_FATE)
+       order by coalesce(settlement, 0) desc, settled_at desc, sequence desc
+       fetch first :max_rows rows only
+      """
+          .replace("LACKS_FATE", GroupHistory.LACKS_FATE);
+
+  private static final Comparator<Row> BY_TIME =
+      Comparator.comparing((Row row) -> row.entry.firstAt()).thenComparingInt(Row::stage);
 
   private static final int FETCH_SIZE = 1000;
 
@@ -180,7 +186,8 @@ public final class Timeline {
   public record Repeats(
       @Nested GroupKey key, long duplicates, long conflicts, long retries, Instant lastAt) {}
 
-  private record Row(@Nested Entry entry, Optional<String> queueName, OptionalLong queueOffset) {
+  private record Row(
+      @Nested Entry entry, Optional<String> queueName, OptionalLong queueOffset, int stage) {
     boolean arrivesWith(Row other) {
       return entry.isArrival()
           && other.entry.isArrival()
@@ -195,13 +202,11 @@ public final class Timeline {
    * so adjacent arrivals from one queue are in the order of that queue.
    */
   public List<Entry> last(Handle transaction, GroupKey key, Period period, long limit) {
-    Query query =
-        Columns.bindGroup(transaction.createQuery(OF_GROUP), key)
-            .setFetchSize(FETCH_SIZE)
-            .bind("since", Timestamp.from(period.since()))
-            .bind("until", Timestamp.from(period.until()))
-            .bind("max_rows", limit);
-    List<Row> rows = new ArrayList<>(Rows.of(query, Row.class).list().reversed());
+    // Fates are read first, so that each has its causes even if the group advances meanwhile.
+    List<Row> fates = read(transaction, FATES, key, period, limit);
+    List<Row> all = merged(fates, read(transaction, OTHER_EVENTS, key, period, limit));
+    List<Row> rows =
+        new ArrayList<>(all.subList((int) Math.max(all.size() - limit, 0), all.size()));
     int first = 0;
     for (int next = 1; next <= rows.size(); next++) {
       if (next == rows.size() || !rows.get(next).arrivesWith(rows.get(first))) {
@@ -210,6 +215,34 @@ public final class Timeline {
       }
     }
     return rows.stream().map(Row::entry).toList();
+  }
+
+  private static List<Row> read(
+      Handle handle, String sql, GroupKey key, Period period, long limit) {
+    Query query =
+        Columns.bindGroup(handle.createQuery(sql), key)
+            .setFetchSize(FETCH_SIZE)
+            .bind("since", Timestamp.from(period.since()))
+            .bind("until", Timestamp.from(period.until()))
+            .bind("max_rows", limit);
+    return Rows.of(query, Row.class).list().reversed();
+  }
+
+  /**
+   * Merges two lists by time, and keeps the order of each. Fates follow the order of the commits,
+   * in which their times can fall after a wait for a lock.
+   */
+  private static List<Row> merged(List<Row> fates, List<Row> others) {
+    List<Row> all = new ArrayList<>();
+    Deque<Row> rest = new ArrayDeque<>(others);
+    for (Row fate : fates) {
+      while (!rest.isEmpty() && BY_TIME.compare(rest.getFirst(), fate) < 0) {
+        all.add(rest.removeFirst());
+      }
+      all.add(fate);
+    }
+    all.addAll(rest);
+    return all;
   }
 
   /**
