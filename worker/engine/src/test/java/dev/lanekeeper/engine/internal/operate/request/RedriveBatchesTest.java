@@ -14,6 +14,7 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.config.OnUnknownEffect;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.process.HandlerWatchdog;
 import dev.lanekeeper.core.process.Outcome;
@@ -221,6 +222,50 @@ class RedriveBatchesTest {
 
     assertThat(TestRequests.redrive(fixture, "A", OPERATOR).processed()).isEqualTo(3);
     assertThat(fixture.shared()).containsExactly(true);
+  }
+
+  @Test
+  void twoWorkersApplyEachMessageOnceAndInOrder() {
+    List<String> groups = List.of("A", "B", "C", "D", "E", "F", "G", "H");
+    groups.forEach(name ->
+        park(LongStream.rangeClosed(1, 5).mapToObj(number -> sequenced(name, number)).toList()));
+    submit(Request.Limits.NONE);
+    startWorker();
+    startWorker();
+
+    assertThat(awaitEnd().processed()).isEqualTo(40);
+
+    assertThat(groups).allSatisfy(name -> assertThat(fixture.effects(name)).isEqualTo(numbers(5)));
+    assertThat(held()).isEmpty();
+  }
+
+  @Test
+  void batchHandlerGetsTheHeldMessagesInOneCall() {
+    parkNumbers(3);
+    List<List<String>> calls = new CopyOnWriteArrayList<>();
+    fixture.useBatchHandler(
+        (messages, _) -> calls.add(messages.stream().map(it -> it.dedupKey().id()).toList()));
+
+    assertThat(redrive().processed()).isEqualTo(3);
+
+    assertThat(calls).containsExactly(numbers(3));
+  }
+
+  @Test
+  void effectsAreCalledOnceAndInOrder() {
+    parkNumbers(3);
+    List<String> calls = new CopyOnWriteArrayList<>();
+    fixture.useEffectHandler(
+        (message, _) -> {
+          calls.add(message.dedupKey().id());
+          return Optional.empty();
+        },
+        OnUnknownEffect.AUTO);
+
+    assertThat(redrive().processed()).isEqualTo(3);
+
+    assertThat(calls).isEqualTo(numbers(3));
+    assertThat(fixture.shared()).doesNotContain(true);
   }
 
   @Test
