@@ -13,6 +13,7 @@ import dev.lanekeeper.core.message.QueueGroup;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.blocked.BlockedGroup;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.core.store.held.HeldMessages;
 import dev.lanekeeper.core.store.held.HeldPages;
 import dev.lanekeeper.core.store.held.HeldRow;
 import dev.lanekeeper.testing.Messages;
@@ -126,6 +127,31 @@ class ConcurrentChangesTest {
   }
 
   @Test
+  void eventThatIsReplayedInTwoGroupsAtOnceIsAppliedOnce() {
+    RawMessage event = unsequenced("A", "x");
+    for (String group : List.of("A", "B")) {
+      fixture.process(last(group, 1));
+      fixture.process(Messages.inGroup(group, event));
+    }
+    AtomicBoolean isReplayed = new AtomicBoolean();
+    fixture.setSqlLogger(
+        new SqlLogger() {
+          @Override
+          public void logBeforeExecution(StatementContext context) {
+            if (String.valueOf(context.getRawSql()).contains("delete from inbox")
+                && !isReplayed.getAndSet(true)) {
+              CompletableFuture.runAsync(() -> process(deadLetterOf("B"))).join();
+            }
+          }
+        });
+
+    process(deadLetterOf("A"));
+
+    assertThat(fixture.query("select message_group from effect_log where event_id = 'x'"))
+        .containsExactly("B");
+  }
+
+  @Test
   void batchDoesNotOvertakeAHeadThatParksItsNewGroupMeanwhile() {
     AtomicBoolean isParked = new AtomicBoolean();
     fixture.setSqlLogger(
@@ -168,6 +194,16 @@ class ConcurrentChangesTest {
   private Envelope holdTwoAndReadTheFirst() {
     Stream.of(2, 3, 1).forEach(sequence -> fixture.process(sequenced("A", sequence)));
     return fixture.processing().waiting().nextHeld(key("A")).orElseThrow();
+  }
+
+  private Envelope deadLetterOf(String group) {
+    HeldRow row =
+        fixture
+            .database()
+            .jdbi()
+            .withHandle(handle -> new HeldMessages().read(handle, key(group), 1))
+            .orElseThrow();
+    return Envelope.of(key(group), new Source.DeadLetter(row, _ -> {}));
   }
 
   private Outcome process(Envelope message) {

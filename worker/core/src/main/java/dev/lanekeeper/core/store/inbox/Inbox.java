@@ -126,10 +126,12 @@ public final class Inbox {
       on conflict do nothing
       """;
 
+  /** The group's lock does not keep a replay in another group from applying the event meanwhile. */
   private static final String DELETE =
       """
       delete from inbox
        where consumer_group = :consumer_group and source = :source and event_id = :event_id
+         and fate <> 'applied'
       """;
 
   private static final String WRITTEN_BY_ATTEMPT =
