@@ -25,9 +25,11 @@ public record Envelope(
     Failures failures,
     DeliveryTrace trace) {
 
+  static final int NO_BATCH_LIMIT = Integer.MAX_VALUE;
+
   /** Creates the envelope of a delivered or deferred message, without a trace. */
   public static Envelope of(GroupKey key, RawMessage raw, MessageLease lease, boolean isSuspect) {
-    int maxBatch = isSuspect ? 1 : Integer.MAX_VALUE;
+    int maxBatch = isSuspect ? 1 : NO_BATCH_LIMIT;
     return new Envelope(
         key,
         raw,
@@ -85,6 +87,7 @@ public record Envelope(
   }
 
   Envelope limitedTo(int messages) {
-    return new Envelope(key, raw, source, lease, isSuspect, messages, failures, trace);
+    int limit = Math.min(maxBatch, messages);
+    return new Envelope(key, raw, source, lease, isSuspect, limit, failures, trace);
   }
 }

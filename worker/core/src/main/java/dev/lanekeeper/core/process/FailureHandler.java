@@ -15,7 +15,6 @@ import dev.lanekeeper.core.store.held.Reason;
 import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.core.store.sql.EnvironmentFailure;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -113,11 +112,16 @@ final class FailureHandler {
   Outcome.Split split(List<Attempt> batch, Set<Attempt> culprits) {
     int parts = batch.size() > MAX_HALVED ? 4 : 2;
     int partSize = (batch.size() + parts - 1) / parts;
-    List<Envelope> next = new ArrayList<>();
-    for (Attempt attempt : batch) {
-      int others = culprits.isEmpty() ? partSize : attempt.envelope().maxBatch();
-      next.add(attempt.envelope().limitedTo(culprits.contains(attempt) ? 1 : others));
-    }
+    return split(batch, culprits, 1, culprits.isEmpty() ? partSize : Envelope.NO_BATCH_LIMIT);
+  }
+
+  /** Limits the number of messages in the next transactions of the culprits, and of the others. */
+  Outcome.Split split(
+      List<Attempt> batch, Set<Attempt> culprits, int culpritLimit, int otherLimit) {
+    List<Envelope> next =
+        batch.stream()
+            .map(it -> it.envelope().limitedTo(culprits.contains(it) ? culpritLimit : otherLimit))
+            .toList();
     return new Outcome.Split(next, culprits.stream().map(Attempt::envelope).toList(), false);
   }
 
@@ -136,11 +140,24 @@ final class FailureHandler {
         failure instanceof HandlerTimeoutException
             || classifier.classify(failure) == FailureClassifier.Kind.ENVIRONMENT;
     boolean wouldEachPartWait = classifier.isOutage(failure) || (hasWaited && culprits.isEmpty());
-    Outcome.Split split = split(batch, wouldEachPartWait ? Set.copyOf(batch) : culprits);
+    Outcome.Split split =
+        wouldEachPartWait ? split(batch, Set.copyOf(batch)) : splitAfterFailure(batch, culprits);
     return new Outcome.Split(
         split.next(),
         split.culprits(),
         classifier.isCausedBy(EnvironmentFailure.CONTENTION, failure));
+  }
+
+  /**
+   * If the first message has failed, the handler may fail on all, and each would roll back a batch.
+   * The others therefore share again only if they come from no earlier split.
+   */
+  private Outcome.Split splitAfterFailure(List<Attempt> batch, Set<Attempt> culprits) {
+    if (!culprits.contains(batch.getFirst())) {
+      return split(batch, culprits);
+    }
+    boolean wasLimited = batch.getFirst().envelope().maxBatch() < Envelope.NO_BATCH_LIMIT;
+    return split(batch, culprits, 1, wasLimited ? 1 : batch.size());
   }
 
   private Outcome outcome(Attempt attempt, Exception thrown) {

@@ -5,6 +5,7 @@ import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.message.RawMessage;
@@ -115,6 +116,23 @@ class SharedLanesTest {
     }
     assertThat(fixture.failures()).hasSize(ProcessingFixture.MAX_ATTEMPTS);
     assertThat(fixture.shared()).as("the others share again").containsExactly(false, true);
+  }
+
+  @Test
+  void handlerThatRejectsEveryMessageRollsBackOnlyTwoBatches() {
+    fixture.setMessagesPerTransaction(32);
+    fixture.handlerDoes((_, _) -> {
+      throw new RejectedMessageException("always");
+    });
+    List<RawMessage> messages =
+        IntStream.range(0, 32).mapToObj(n -> sequenced("G" + n, 1)).toList();
+
+    assertThat(submit(scheduler(false), messages))
+        .allSatisfy(outcome ->
+            assertThat(outcome.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Parked.class));
+
+    assertThat(fixture.shared()).containsExactly(false, false);
+    assertThat(fixture.runs()).isEqualTo(32 + 2);
   }
 
   /** A redelivered message may have caused a crash. */
