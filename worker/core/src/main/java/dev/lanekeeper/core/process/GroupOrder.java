@@ -47,12 +47,19 @@ record GroupOrder(
     private final Attempt attempt;
     private final MessageGroup group;
     private final Decision decision;
+    private final Optional<KnownMessage> replaced;
 
-    private NextMessage(Handle handle, Attempt attempt, MessageGroup group, Decision decision) {
+    private NextMessage(
+        Handle handle,
+        Attempt attempt,
+        MessageGroup group,
+        Decision decision,
+        Optional<KnownMessage> replaced) {
       this.handle = handle;
       this.attempt = attempt;
       this.group = group;
       this.decision = decision;
+      this.replaced = replaced;
     }
 
     Handle handle() {
@@ -65,12 +72,10 @@ record GroupOrder(
       Source source = attempt.envelope().source();
       if (source instanceof Source.DeadLetter letter) {
         String consumerGroup = message.key().consumerGroup();
-        INBOX
-            .find(handle, message)
-            .ifPresent(row -> {
-              new GroupHistory().keepFate(handle, consumerGroup, row.dedupKey());
-              INBOX.delete(handle, consumerGroup, row.dedupKey());
-            });
+        replaced.ifPresent(row -> {
+          new GroupHistory().keepFate(handle, consumerGroup, row.dedupKey());
+          INBOX.delete(handle, consumerGroup, row.dedupKey());
+        });
         letter.onApplied().accept(handle);
       } else if (source instanceof Source.Stored stored
           && GroupRules.hasParked(stored.row().message())) {
@@ -122,7 +127,13 @@ record GroupOrder(
    */
   StepResult ifNext(Handle handle, Attempt attempt, Function<NextMessage, StepResult> action) {
     MessageGroup group = lock(handle, attempt);
-    if (!isStillWaiting(handle, attempt, group)) {
+    // A replay replaces the dead letter's fate in the inbox, unless its event is applied.
+    Optional<KnownMessage> replaced =
+        attempt.envelope().source() instanceof Source.DeadLetter
+            ? INBOX.find(handle, attempt.incoming())
+            : Optional.empty();
+    if (!isStillWaiting(handle, attempt, group)
+        || replaced.filter(it -> it.fate() == Fate.APPLIED).isPresent()) {
       if (attempt.envelope().lease().isDeferred()) {
         deleteRecordedAttempts(handle, attempt);
       }
@@ -130,7 +141,7 @@ record GroupOrder(
     }
     Decision decision = decide(handle, attempt.envelope().source(), attempt.incoming(), group);
     return decision.runsHandler()
-        ? action.apply(new NextMessage(handle, attempt, group, decision))
+        ? action.apply(new NextMessage(handle, attempt, group, decision, replaced))
         : new StepResult.End(write(handle, attempt, group, decision));
   }
 
@@ -159,11 +170,7 @@ record GroupOrder(
     Source source = attempt.envelope().source();
     GroupKey key = attempt.key();
     if (source instanceof Source.DeadLetter letter) {
-      return HELD.isDead(handle, key, letter.row().position())
-          && INBOX
-              .find(handle, attempt.incoming())
-              .filter(it -> it.fate() == Fate.APPLIED)
-              .isEmpty();
+      return HELD.isDead(handle, key, letter.row().position());
     }
     if (source instanceof Source.Stored stored) {
       return (source instanceof Source.Held ? group.isActive() : group.state() == GroupState.PARKED)

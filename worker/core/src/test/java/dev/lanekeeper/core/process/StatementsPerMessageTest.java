@@ -7,12 +7,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
 import dev.lanekeeper.core.message.RawMessage;
+import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.core.store.held.HeldMessages;
+import dev.lanekeeper.core.store.held.HeldRow;
 import dev.lanekeeper.core.store.sql.Dialect;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabase;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
@@ -20,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** Counts the statements that the worker needs to record a new, in-order message. */
+/** Counts the statements that the worker needs to record, hold or replay a message. */
 @ParameterizedClass
 @EachDatabase
 class StatementsPerMessageTest {
@@ -65,9 +69,33 @@ class StatementsPerMessageTest {
     assertThat(statementsOf(Messages.sentTo("b/0", 3, unsequenced("A", "z")))).isEqualTo(usual);
   }
 
+  @Test
+  void replayTakesSeventeenStatements() {
+    fixture.process(Messages.last("A", 1));
+    fixture.process(sequenced("A", 2));
+    GroupKey key = ProcessingFixture.key("A");
+    HeldRow row =
+        fixture
+            .database()
+            .jdbi()
+            .withHandle(handle -> new HeldMessages().read(handle, key, 1))
+            .orElseThrow();
+    Envelope letter = Envelope.of(key, new Source.DeadLetter(row, _ -> {}));
+    statements.set(0);
+
+    assertThat(fixture.processing().processor().process(List.of(letter), HandlerSlot.NONE))
+        .isInstanceOf(Outcome.Applied.class);
+
+    assertThat(ownStatements()).isLessThanOrEqualTo(17);
+  }
+
   private int statementsOf(RawMessage message) {
     statements.set(0);
     assertThat(fixture.process(message)).isInstanceOf(Outcome.Applied.class);
+    return ownStatements();
+  }
+
+  private int ownStatements() {
     int all = statements.get();
     // Savepoints are plain JDBC statements, which Jdbi does not log.
     int checkStatements =
