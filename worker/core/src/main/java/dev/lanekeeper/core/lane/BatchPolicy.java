@@ -174,9 +174,13 @@ final class BatchPolicy {
       long fitting = affordable(HandlerClock.MAX_SHARED_TIME.dividedBy(2), usage.calls(), usage);
       ceiling = Math.clamp(Math.min(fitting, 2L * ceiling), 1, limits.largest());
     }
-    // Duplicates reach no handler, so they say nothing about its speed.
+    // Duplicates and held messages reach no handler, so they say nothing about its speed.
     int handled =
-        messages - (outcome instanceof Outcome.WithDuplicates some ? some.duplicates().size() : 0);
+        switch (outcome) {
+          case Outcome.WithDuplicates some -> messages - some.duplicates().size();
+          case Outcome.Held _ -> 0;
+          default -> messages;
+        };
     if (outcome instanceof Outcome.Split) {
       size = limits.usual();
     } else if (messages >= limits.usual() && handled > 0) {

@@ -1,5 +1,6 @@
 package dev.lanekeeper.core.process;
 
+import dev.lanekeeper.core.store.group.MessageGroup;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,14 @@ sealed interface BatchPlan {
    * @param toIsolate the messages that need their own transactions; empty if they are unknown
    */
   record RollBack(Set<Attempt> toIsolate) implements BatchPlan {}
+
+  /**
+   * No handler runs, because groups are parked, paused or waiting.
+   *
+   * @param messages the messages of these groups
+   * @param groups the locked rows, by name
+   */
+  record Blocked(Set<Attempt> messages, Map<String, MessageGroup> groups) implements BatchPlan {}
 
   /** No handler runs, because another process has changed the held messages or their group. */
   record Outdated() implements BatchPlan {}

@@ -65,7 +65,7 @@ record BatchStore(BatchInbox batchInbox, GroupRules rules, GroupStore store, Inb
     Map<String, MessageGroup> rows = new HashMap<>(GROUPS.lockAll(handle, keys));
     Set<Attempt> blocked = select(batch, it -> isBlocked(rows.get(it.key().name())));
     if (!blocked.isEmpty()) {
-      return new BatchPlan.RollBack(blocked);
+      return new BatchPlan.Blocked(blocked, rows);
     }
     Optional<Map<DedupKey, KnownMessage>> known =
         batchInbox.addMissing(

@@ -1,5 +1,8 @@
 package dev.lanekeeper.core.process;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.core.fault.Step;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.IncomingMessage;
@@ -22,9 +25,12 @@ import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.core.store.inbox.Inbox;
 import dev.lanekeeper.core.store.inbox.KnownMessage;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
 
@@ -149,6 +155,43 @@ record GroupOrder(
   Outcome settle(Handle handle, Attempt attempt, Function<NextMessage, Outcome> action) {
     return ((StepResult.End) ifNext(handle, attempt, action.andThen(StepResult.End::new)))
         .outcome();
+  }
+
+  /**
+   * Holds delivered messages, if each would be held alone, and all for the same reason. Otherwise
+   * writes nothing.
+   *
+   * @param batch messages in the order of each group, with no deferred one before them
+   * @param groups their locked groups, by name
+   */
+  Optional<Outcome> holdAll(Handle handle, List<Attempt> batch, Map<String, MessageGroup> groups) {
+    Map<String, MessageGroup> next = new HashMap<>(groups);
+    Set<DedupKey> keys = new HashSet<>();
+    Outcome.Held held = null;
+    for (Attempt attempt : batch) {
+      String name = attempt.key().name();
+      Decision decision =
+          decide(
+              handle,
+              attempt.envelope().source(),
+              attempt.incoming(),
+              requireNonNull(next.get(name)));
+      if (!(decision.outcome() instanceof Outcome.Held own)
+          || (held != null && !held.equals(own))
+          || !keys.add(attempt.incoming().dedupKey())) {
+        return Optional.empty();
+      }
+      held = own;
+      next.put(name, decision.next());
+    }
+    store.holdAll(
+        handle,
+        batch.stream().map(Attempt::incoming).toList(),
+        requireNonNull(held).reason(),
+        groups,
+        next);
+    removeDeferred(handle, batch);
+    return Optional.of(held);
   }
 
   private MessageGroup lock(Handle handle, Attempt attempt) {

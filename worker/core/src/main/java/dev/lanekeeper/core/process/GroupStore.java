@@ -1,5 +1,8 @@
 package dev.lanekeeper.core.process;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.core.config.InboxBody;
 import dev.lanekeeper.core.fault.Step;
@@ -99,7 +102,7 @@ public final class GroupStore {
           report(handle, it -> it.reordered(incoming.message(), explanation));
         });
     switch (outcome) {
-      case Outcome.Held(Reason reason) -> hold(handle, incoming, before, reason);
+      case Outcome.Held(Reason reason) -> hold(handle, List.of(incoming), before, reason);
       case Outcome.Parked(_, Reason reason) -> {
         handle.afterCommit(() -> scope.faults().passed(Step.PARKED));
         keep(handle, incoming, decision, HeldStatus.HELD, reason);
@@ -148,20 +151,46 @@ public final class GroupStore {
     }
   }
 
-  private void hold(Handle handle, IncomingMessage message, MessageGroup group, Reason reason) {
+  /** Holds delivered messages of one topic, given the rows of their groups before and after. */
+  void holdAll(
+      Handle handle,
+      List<IncomingMessage> messages,
+      Reason reason,
+      Map<String, MessageGroup> before,
+      Map<String, MessageGroup> after) {
+    SettledOffsets.recordAll(
+        handle,
+        messages.getFirst().key().consumerGroup(),
+        messages.stream().map(IncomingMessage::raw).toList());
+    messages.stream()
+        .collect(groupingBy(IncomingMessage::key))
+        .forEach((key, ofGroup) -> {
+          MessageGroup group = requireNonNull(before.get(key.name()));
+          hold(handle, ofGroup, group, reason);
+          change(handle, key, group, requireNonNull(after.get(key.name())));
+        });
+  }
+
+  private void hold(
+      Handle handle, List<IncomingMessage> ofGroup, MessageGroup group, Reason reason) {
+    GroupKey key = ofGroup.getFirst().key();
     if (group.state() == GroupState.PARKED
         && rules.sequences().ignoresNumbers()
-        && new HeldKeys().numbersRepeat(handle, message.key(), group.lastSequence())) {
-      new HeldKeys().orderByArrival(handle, message.key());
+        && new HeldKeys().numbersRepeat(handle, key, group.lastSequence())) {
+      new HeldKeys().orderByArrival(handle, key);
     } else if (group.heldCount() > 0 && !rules.sequences().isConsecutive()) {
       // Messages that were held while --sequence-rule was still "consecutive" must stop waiting
-      // for missing numbers, or this message would overtake them.
-      new HeldKeys().stopWaitingForGaps(handle, message.key());
+      // for missing numbers, or these messages would overtake them.
+      new HeldKeys().stopWaitingForGaps(handle, key);
     }
-    Attempts.Recorded tried = new Attempts(message).read(handle);
-    HELD.store(handle, message, HeldStatus.HELD, reason, tried.started(), tried.lastError());
-    HISTORY.record(handle, message, GroupEvent.HELD, reason.label(), tried.started(), "");
-    handle.afterCommit(() -> scope.faults().passed(Step.HELD));
+    int attempts = 0;
+    for (IncomingMessage message : ofGroup) {
+      Attempts.Recorded tried = new Attempts(message).read(handle);
+      attempts = tried.started();
+      HELD.store(handle, message, HeldStatus.HELD, reason, attempts, tried.lastError());
+      handle.afterCommit(() -> scope.faults().passed(Step.HELD));
+    }
+    HISTORY.recordHeld(handle, ofGroup, reason, attempts);
   }
 
   /** Stores a message that was given up, as the head of its parked group or as a dead letter. */

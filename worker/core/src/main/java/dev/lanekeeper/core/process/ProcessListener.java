@@ -96,7 +96,7 @@ public interface ProcessListener {
   /**
    * Called after several messages shared a transaction.
    *
-   * @param committed whether they were applied; otherwise each is retried in its own transaction
+   * @param committed whether they were applied or held; otherwise they are retried
    */
   default void shared(boolean committed) {}
 

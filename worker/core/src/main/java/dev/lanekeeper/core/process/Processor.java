@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import org.jdbi.v3.core.Handle;
 
 /**
  * Makes one attempt on messages, whether they are delivered, deferred, held or dead letters
@@ -33,8 +34,9 @@ public record Processor(
     AttemptSpans spans) {
 
   /**
-   * Applies all messages in one transaction, or none of them; duplicates among them are skipped. A
-   * single message that is not next in its group gets another fate, such as duplicate or held.
+   * Applies all messages in one transaction, or none of them; duplicates among them are skipped.
+   * Messages of blocked groups are held together. A single message that is not next in its group
+   * gets another fate, such as duplicate or held.
    *
    * @param envelopes messages of one topic; those of one group in their order. Held messages share
    *     a transaction only in a redrive, and only with their own group
@@ -123,7 +125,7 @@ public record Processor(
         });
   }
 
-  /** Applies a batch in one transaction, or splits it without running a handler. */
+  /** Applies or holds a batch in one transaction, or splits it without running a handler. */
   private Outcome attemptShared(List<Attempt> batch, HandlerThread thread) throws Exception {
     Set<Attempt> unshareable = batch.stream().filter(this::needsOwnTransaction).collect(toSet());
     if (!unshareable.isEmpty()) {
@@ -137,14 +139,33 @@ public record Processor(
               batch.getFirst().incoming().isHeld()
                   ? new HeldBatchStore(batches, order).enter(transaction.handle(), batch)
                   : batches.enter(transaction.handle(), batch, List.of());
-          if (plan instanceof BatchPlan.Apply recorded) {
-            return recorded.outcome(handler.run(transaction, recorded, thread));
+          Outcome outcome =
+              switch (plan) {
+                case BatchPlan.Apply apply ->
+                    apply.outcome(handler.run(transaction, apply, thread));
+                case BatchPlan.Blocked blocked -> holdOrSplit(transaction.handle(), batch, blocked);
+                case BatchPlan.RollBack(Set<Attempt> toIsolate) -> failures.split(batch, toIsolate);
+                case BatchPlan.Outdated _ -> new Outcome.Unprocessed();
+              };
+          if (outcome instanceof Outcome.Split || outcome instanceof Outcome.Unprocessed) {
+            transaction.setRollbackOnly();
           }
-          transaction.setRollbackOnly();
-          return plan instanceof BatchPlan.RollBack(Set<Attempt> toIsolate)
-              ? failures.split(batch, toIsolate)
-              : new Outcome.Unprocessed();
+          return outcome;
         });
+  }
+
+  /**
+   * Holds the messages of blocked groups in a transaction without other messages, whose handlers
+   * would keep these groups locked against an operator.
+   */
+  private Outcome holdOrSplit(Handle handle, List<Attempt> batch, BatchPlan.Blocked blocked) {
+    Set<Attempt> messages = blocked.messages();
+    if (messages.size() < batch.size()) {
+      return failures.split(batch, messages, messages.size(), Envelope.NO_BATCH_LIMIT);
+    }
+    return order
+        .holdAll(handle, batch, blocked.groups())
+        .orElseGet(() -> failures.split(batch, messages));
   }
 
   private boolean needsOwnTransaction(Attempt attempt) {
@@ -157,7 +178,9 @@ public record Processor(
     if (batch.size() > 1) {
       scope.report(listener ->
           listener.shared(
-              outcome instanceof Outcome.Applied || outcome instanceof Outcome.WithDuplicates));
+              outcome instanceof Outcome.Applied
+                  || outcome instanceof Outcome.WithDuplicates
+                  || outcome instanceof Outcome.Held));
     }
     reportSettled(batch, outcome);
     return outcome;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.core.process.BatchLimits;
 import dev.lanekeeper.core.process.Outcome;
+import dev.lanekeeper.core.store.held.Reason;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,15 @@ class BatchPolicyTest {
     succeed(300, millisPerMessage);
 
     assertThat(policy.limit()).isEqualTo(limit);
+  }
+
+  @Test
+  void heldMessagesDoNotLetBatchesGrow() {
+    policy.addReceived(8192);
+
+    policy.ended(32, HandlerClock.Usage.NONE, new Outcome.Held(Reason.BEHIND));
+
+    assertThat(policy.limit()).isEqualTo(32);
   }
 
   @Test

@@ -14,6 +14,7 @@ import dev.lanekeeper.core.process.CrashDetection;
 import dev.lanekeeper.core.process.Envelope;
 import dev.lanekeeper.core.process.Outcome;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.core.store.inbox.Fate;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestParts;
 import java.util.ArrayList;
@@ -133,6 +134,21 @@ class SharedLanesTest {
 
     assertThat(fixture.shared()).containsExactly(false, false);
     assertThat(fixture.runs()).isEqualTo(32 + 2);
+  }
+
+  @Test
+  void successorsOfAParkedHeadAreHeldTogetherAndOtherGroupsShareWithoutThem() {
+    fixture.setMessagesPerTransaction(8);
+    fixture.process(sequenced("P", 1));
+    fixture.execute("update message_group set state = 'parked'");
+    List<RawMessage> messages =
+        List.of(sequenced("P", 2), sequenced("P", 3), sequenced("A", 1), sequenced("B", 1));
+
+    assertThat(submit(scheduler(false), messages))
+        .extracting(outcome -> ((Outcome.Settled) outcome.get(30, TimeUnit.SECONDS)).fate())
+        .containsExactly(Fate.HELD, Fate.HELD, Fate.APPLIED, Fate.APPLIED);
+
+    assertThat(fixture.shared()).containsExactly(false, true, true);
   }
 
   /** A redelivered message may have caused a crash. */

@@ -18,6 +18,7 @@ import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabase;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.AfterEach;
@@ -67,6 +68,23 @@ class StatementsPerMessageTest {
 
     assertThat(statementsOf(Messages.sentTo("a/0", 2, unsequenced("A", "y")))).isEqualTo(usual);
     assertThat(statementsOf(Messages.sentTo("b/0", 3, unsequenced("A", "z")))).isEqualTo(usual);
+  }
+
+  @Test
+  void messageThatIsHeldInABatchTakesFiveStatements() {
+    int messages = 32;
+    fixture.setMaxHeld(messages);
+    fixture.process(sequenced("A", 1));
+    fixture.execute("update message_group set state = 'parked'");
+    List<RawMessage> batch =
+        IntStream.range(2, 2 + messages)
+            .mapToObj(n -> Messages.sentTo("a/0", n, sequenced("A", n)))
+            .toList();
+    statements.set(0);
+
+    assertThat(fixture.processTogether(batch)).isInstanceOf(Outcome.Held.class);
+
+    assertThat(statements).hasValueLessThan(5 * messages + 10);
   }
 
   @Test

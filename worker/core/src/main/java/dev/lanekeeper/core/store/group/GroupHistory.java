@@ -196,6 +196,16 @@ public final class GroupHistory {
         List.of(Entry.of(List.of(message), event, why, attempts, Columns.error(handle, error))));
   }
 
+  /**
+   * Records that messages of one group were held.
+   *
+   * @param attempts how often the handler was started for the last of them
+   */
+  public void recordHeld(
+      Handle handle, List<IncomingMessage> ofGroup, Reason reason, int attempts) {
+    write(handle, List.of(Entry.of(ofGroup, GroupEvent.HELD, reason.label(), attempts, "")));
+  }
+
   /** Records duplicates of one topic, with the same statements for any number of groups. */
   public void recordDuplicates(
       Handle handle, List<IncomingMessage> messages, String why, String difference) {
