@@ -252,8 +252,7 @@ record GroupOrder(
   private Outcome write(Handle handle, Attempt attempt, MessageGroup group, Decision decision) {
     store.write(handle, attempt.incoming(), group, decision, 0);
     updateReason(handle, attempt, decision.next());
-    if (decision.outcome() instanceof Outcome.Duplicate
-        || decision.outcome() instanceof Outcome.Held) {
+    if (decision.outcome() instanceof Outcome.Duplicate) {
       deleteRecordedAttempts(handle, attempt);
     }
     removeDeferred(handle, List.of(attempt));
@@ -261,9 +260,8 @@ record GroupOrder(
   }
 
   /**
-   * Deletes the attempts of a message that is held, or that another worker has settled. That worker
-   * may not have known of them. A held message has its attempts in its own row, and an operator may
-   * skip it.
+   * Deletes the attempts of a message that another worker has settled. That worker may not have
+   * known of them.
    */
   private static void deleteRecordedAttempts(Handle handle, Attempt attempt) {
     if (attempt.envelope().isSuspect()) {

@@ -186,6 +186,9 @@ public final class GroupStore {
     int attempts = 0;
     for (IncomingMessage message : ofGroup) {
       Attempts.Recorded tried = new Attempts(message).read(handle);
+      if (!tried.equals(Attempts.Recorded.NONE)) {
+        new Attempts(message).delete(handle); // A held message has them in its own row.
+      }
       attempts = tried.started();
       HELD.store(handle, message, HeldStatus.HELD, reason, attempts, tried.lastError());
       handle.afterCommit(() -> scope.faults().passed(Step.HELD));

@@ -33,6 +33,9 @@ public record Processor(
     PendingWrites pendingWrites,
     AttemptSpans spans) {
 
+  /** Each message takes several round trips, during which its group is locked. */
+  private static final int MAX_HELD_TOGETHER = 64;
+
   /**
    * Applies all messages in one transaction, or none of them; duplicates among them are skipped.
    * Messages of blocked groups are held together. A single message that is not next in its group
@@ -160,8 +163,9 @@ public record Processor(
    */
   private Outcome holdOrSplit(Handle handle, List<Attempt> batch, BatchPlan.Blocked blocked) {
     Set<Attempt> messages = blocked.messages();
-    if (messages.size() < batch.size()) {
-      return failures.split(batch, messages, messages.size(), Envelope.NO_BATCH_LIMIT);
+    int together = Math.min(messages.size(), MAX_HELD_TOGETHER);
+    if (together < batch.size()) {
+      return failures.split(batch, messages, together, Envelope.NO_BATCH_LIMIT);
     }
     return order
         .holdAll(handle, batch, blocked.groups())

@@ -24,8 +24,7 @@ public enum Metric {
   SHARED_TRANSACTIONS(
       Type.COUNTER,
       "shared.transactions",
-      "batches, `committed` or `undone`; after the latter, the message at fault runs alone, and the"
-          + " others share again",
+      "batches, `committed` or `undone`; after the latter, the messages are retried in smaller ones",
       "result"),
   HANDLER(Type.HISTOGRAM, "handler", "how long the handler took"),
   END_TO_END(

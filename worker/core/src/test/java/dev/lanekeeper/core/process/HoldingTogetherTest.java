@@ -95,6 +95,30 @@ class HoldingTogetherTest {
   }
 
   @Test
+  void attemptsOfAnotherWorkerMoveIntoTheHeldRow() {
+    fixture.execute("update message_group set state = 'open'");
+    fixture.handlerFails();
+    fixture.process(unsequenced("A", "failed"));
+    fixture.execute("update message_group set state = 'parked'");
+
+    assertThat(process(unsequenced("A", "failed"), unsequenced("A", "next")))
+        .isEqualTo(HELD_BEHIND);
+
+    assertThat(fixture.query("select attempts from held_message order by position"))
+        .containsExactly("1", "0");
+    assertThat(fixture.query("select event_id from attempt")).isEmpty();
+  }
+
+  @Test
+  void largeBatchIsHeldInParts() {
+    fixture.setMaxHeld(100);
+    List<RawMessage> messages =
+        IntStream.range(0, 65).mapToObj(id -> unsequenced("A", "" + id)).toList();
+
+    assertThat(limits(fixture.processTogether(messages))).containsOnly(64);
+  }
+
+  @Test
   void groupTakesNoMoreThanItsLimit() {
     List<RawMessage> messages =
         IntStream.rangeClosed(0, ProcessingFixture.MAX_HELD)

@@ -236,10 +236,7 @@ public final class MessageGroups {
     Columns.bindGroup(handle.createUpdate(TAKE_POSITION), key).execute();
   }
 
-  /**
-   * Returns the groups in the state {@code open} or {@code waiting} that have a held message whose
-   * turn has come.
-   */
+  /** Returns the waiting groups that have a held message whose turn has come. */
   public List<GroupKey> groupsToDrain(Handle handle, String consumerGroup) {
     return groups(handle.createQuery(GROUPS_TO_DRAIN), consumerGroup);
   }

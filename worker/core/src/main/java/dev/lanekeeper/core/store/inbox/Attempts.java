@@ -127,7 +127,10 @@ public record Attempts(IncomingMessage message) {
    * @param lastError the error of the last failed attempt
    * @param owner the process that started the last attempt, unless that attempt has ended
    */
-  public record Recorded(int started, Optional<String> lastError, AttemptOwner owner) {}
+  public record Recorded(int started, Optional<String> lastError, AttemptOwner owner) {
+    /** The attempts of a message without a row. */
+    public static final Recorded NONE = new Recorded(0, Optional.empty(), AttemptOwner.NONE);
+  }
 
   /** Returns whether a message that is only in the broker has a row from a recent failure. */
   public static boolean hasFailureInBroker(Handle handle, String consumerGroup) {
@@ -147,7 +150,7 @@ public record Attempts(IncomingMessage message) {
                 Optional.ofNullable(row.getString("last_error")),
                 AttemptOwner.read(row)))
         .findOne()
-        .orElse(new Recorded(0, Optional.empty(), AttemptOwner.NONE));
+        .orElse(Recorded.NONE);
   }
 
   /**

@@ -10,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -113,7 +114,11 @@ public record SettledOffsets(String consumerGroup, String topic) {
    */
   public static void recordAll(Handle handle, String consumerGroup, List<RawMessage> messages) {
     List<QueueOffset> offsets =
-        messages.stream().flatMap(message -> message.queueOffset().stream()).toList();
+        messages.stream()
+            .flatMap(message -> message.queueOffset().stream())
+            // A deferral and a batch can record the same offsets, and must not deadlock.
+            .sorted(Comparator.comparing(QueueOffset::queue).thenComparingLong(QueueOffset::offset))
+            .toList();
     if (offsets.isEmpty()) {
       return;
     }
