@@ -8,15 +8,21 @@ import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.GroupKey;
+import dev.lanekeeper.core.store.group.GroupQueries;
+import dev.lanekeeper.core.store.held.HeldMessages;
 import dev.lanekeeper.testing.ExaminedRows;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabase;
 import dev.lanekeeper.testing.TestDatabases;
 import dev.lanekeeper.testing.TestDelivery;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** No statement for a held message reads the other messages of its group. */
+/** No statement for a held message reads the other messages of its group, or other groups. */
 class HeldMessagesCostIT {
   private static final int BATCH = 32;
   private static final GroupKey GROUP = ProcessingFixture.key("A");
@@ -34,6 +40,59 @@ class HeldMessagesCostIT {
         from held_message, %s
        where position = 2
       """;
+
+  private static final int GROUPS = 500;
+
+  /** Gives further groups, whose names come first, a copy of each held message. */
+  private static final List<String> COPY_GROUP =
+      List.of(
+          """
+          insert into message_group
+            (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at)
+          select consumer_group, topic, x, state, last_sequence, held_count, changed_by, changed_at
+            from message_group, generate_series(1, %d) x
+          """,
+          """
+          insert into held_message
+            (consumer_group, topic, message_group, position, status, why, source, event_id, fingerprint,
+             message_keys, properties, body, message_id, delivery_attempt, born_at, attempts,
+             received_at, held_at)
+          select consumer_group, topic, x, position, status, why, x, event_id, fingerprint,
+                 message_keys, properties, body, message_id, delivery_attempt, born_at, attempts,
+                 received_at, held_at
+            from held_message, generate_series(1, %d) x
+          """);
+
+  /** Unlike rows, pages include the entries that a scan of an index passes over. */
+  private static final String INDEX_PAGES =
+      """
+      select sum(pg_stat_get_xact_blocks_fetched(indexrelid))
+        from pg_index
+       where indrelid = 'held_message'::regclass
+      """;
+
+  @Test
+  void postgresReadsNoOtherGroupForAHeadAndEachOnceForTheLongestBlocked() throws Exception {
+    DatabaseProduct product = DatabaseProduct.POSTGRESQL;
+    String url = TestDatabases.newUrl(product);
+    try (ExaminedRows examined = new ExaminedRows(url);
+        ProcessingFixture fixture = new ProcessingFixture(product, url, examined.database())) {
+      LongStream.rangeClosed(2, 5).forEach(early -> fixture.process(sequenced("A", early)));
+      COPY_GROUP.forEach(sql -> fixture.execute(sql.formatted(GROUPS)));
+      Jdbi jdbi = examined.database().jdbi();
+
+      jdbi.useTransaction(handle -> {
+        assertThat(new HeldMessages().next(handle, GROUP, 1)).isPresent(); // Planning reads too.
+        long before = handle.createQuery(INDEX_PAGES).mapTo(Long.class).one();
+        assertThat(new HeldMessages().next(handle, GROUP, 1)).isPresent();
+        assertThat(handle.createQuery(INDEX_PAGES).mapTo(Long.class).one()).isLessThan(before + 6);
+      });
+
+      examined.take();
+      assertThat(new GroupQueries(jdbi, GROUP.consumerGroup()).longestBlocked(10)).hasSize(10);
+      assertThat(examined.take().values()).isNotEmpty().allMatch(rows -> rows < 10 * GROUPS);
+    }
+  }
 
   @ParameterizedTest
   @CsvSource({

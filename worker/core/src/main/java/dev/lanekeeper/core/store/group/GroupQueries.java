@@ -38,26 +38,21 @@ public record GroupQueries(Jdbi jdbi, String consumerGroup) {
                where consumer_group = :consumer_group and action = 'redrive') actions
       """;
 
+  /** For a join without statistics, PostgreSQL may read all blocked groups for each message. */
   private static final String SLOWEST =
       """
-      select known.consumer_group, known.topic,
-             known.name,
-             known.state,
-             min(held.held_at) as since,
-             max(held.attempts) as attempts,
-             count(*) as held_count,
-             current_timestamp as now
-        from message_group known
-        join held_message held
-          on held.consumer_group = known.consumer_group
-         and held.topic = known.topic
-         and held.message_group = known.name
-       where known.consumer_group = :consumer_group
-         and known.state in ('waiting', 'parked', 'paused')
-         and held.status = 'held'
-       group by known.consumer_group, known.topic, known.name, known.state
+      select held.*, current_timestamp as now,
+             (select state from message_group known
+               where known.consumer_group = held.consumer_group and known.topic = held.topic
+                 and known.name = held.name) as state
+        from (select consumer_group, topic, message_group as name, min(held_at) as since,
+                     max(attempts) as attempts, count(*) as held_count
+                from held_message
+               where consumer_group = :consumer_group and status = 'held'
+               group by consumer_group, topic, message_group
+               order by since
+               fetch first :limit rows only) held
        order by since
-       fetch first :limit rows only
       """;
 
   private static final String OTHER_TOPICS =
