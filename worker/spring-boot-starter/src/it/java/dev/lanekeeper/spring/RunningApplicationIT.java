@@ -98,6 +98,25 @@ class RunningApplicationIT {
     void gift() {}
   }
 
+  /** Rejects every message until it is mended. */
+  @LaneListener(topic = "stock", consumerGroup = "stock", messagesPerTransaction = "32")
+  static class Counts {
+    volatile boolean isMended;
+    private final JdbcTemplate jdbc;
+
+    Counts(JdbcTemplate jdbc) {
+      this.jdbc = jdbc;
+    }
+
+    @LaneHandler
+    void count(String body) {
+      if (!isMended) {
+        throw new RejectedMessageException("not yet");
+      }
+      jdbc.update("insert into counted (body, transaction) values (?, txid_current())", body);
+    }
+  }
+
   @LaneListener(topic = "misspelled", consumerGroup = "other")
   static class WrongTopic {
     @LaneHandler
@@ -194,6 +213,10 @@ class RunningApplicationIT {
                 "gifts:1",
                 "--group",
                 "gifts:orderly",
+                "--topic",
+                "stock:1",
+                "--group",
+                "stock:orderly",
                 "--group",
                 "other:orderly",
                 "--with-parent")
@@ -310,6 +333,32 @@ class RunningApplicationIT {
                     "select message_group from held_message where redriven_at is not null",
                     String.class))
         .isEmpty();
+  }
+
+  @Test
+  void redrivenMessagesShareTransactionsInTheirOrder() throws InterruptedException {
+    List<String> bodies = IntStream.range(0, 40).mapToObj(String::valueOf).toList();
+    try (ConfigurableApplicationContext shop =
+        application(Counts.class)
+            .properties("spring.datasource.url=" + TestApplications.newPostgresUrl())
+            .run("--lanekeeper.auto-startup=true", "--lanekeeper.relay-topics=stock")) {
+      JdbcTemplate jdbc = shop.getBean(JdbcTemplate.class);
+      jdbc.execute("create table counted (number serial, body text, transaction bigint)");
+      OutboxTemplate outbox = shop.getBean(OutboxTemplate.class);
+      shop.getBean(TransactionTemplate.class)
+          .executeWithoutResult(
+              _ -> bodies.forEach(body -> outbox.send("stock", "A", "count", body)));
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> jdbc.queryForList("select 1 from held_message").size() == bodies.size());
+
+      shop.getBean(Counts.class).isMended = true;
+      shop.getBean(Lanekeeper.class).consumer("stock").operations("ada", "mended").redriveAll();
+
+      assertThat(jdbc.queryForList("select body from counted order by number", String.class))
+          .isEqualTo(bodies);
+      assertThat(jdbc.queryForList("select distinct transaction from counted")).hasSize(2);
+    }
   }
 
   @Test

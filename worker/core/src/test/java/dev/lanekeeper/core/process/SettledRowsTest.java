@@ -8,11 +8,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.InboxBody;
 import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.message.RawMessage;
 import dev.lanekeeper.core.store.consumer.ConsumerRules;
 import dev.lanekeeper.core.store.consumer.Rule;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.core.store.queue.SettledOffsets;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDelivery;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +37,26 @@ class SettledRowsTest {
 
     assertThat(fixture.query("select queue_offset from settled_offset order by 1"))
         .contains("2", "3", "4");
+  }
+
+  /** Two transactions that record the same offsets in different orders would deadlock. */
+  @Test
+  void offsetsAreInsertedInOneOrder() {
+    List<RawMessage> messages =
+        List.of(
+            sentTo("a:1", 1, sequenced("A", 1)),
+            sentTo("a:0", 10, sequenced("B", 1)),
+            sentTo("a:0", 9, sequenced("C", 1)));
+    try (ProcessingFixture postgres =
+        new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE)) {
+      postgres
+          .database()
+          .jdbi()
+          .useTransaction(handle -> SettledOffsets.recordAll(handle, "shop", messages));
+
+      assertThat(postgres.query("select queue_offset from settled_offset order by ctid"))
+          .containsExactly("9", "10", "1");
+    }
   }
 
   @Test
