@@ -1,6 +1,7 @@
 package dev.lanekeeper.e2e.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.testing.InProcessCommands;
 import dev.lanekeeper.testing.LedgerDatabase;
@@ -8,6 +9,7 @@ import dev.lanekeeper.testing.ProgramResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +49,15 @@ final class OnCallOperator {
     if (command[0].equals("groups")) {
       arguments.add("--topic=" + topics.of(command[2]));
     }
-    ProgramResult result = InProcessCommands.worker(arguments);
+    // After a broker's loss, the workers pause for their rewind, and take no redrive meanwhile.
+    ProgramResult result =
+        await()
+            .atMost(TestBed.TIMEOUT)
+            .pollInSameThread()
+            .pollDelay(Duration.ZERO)
+            .until(
+                () -> InProcessCommands.worker(arguments),
+                attempt -> !attempt.stderr().contains("resume a worker and repeat the command"));
     // With 65, a redrive has stopped at the next poison message, or the group was already paused.
     assertThat(result.exitCode()).as(result.stderr()).isIn(0, 65);
   }
