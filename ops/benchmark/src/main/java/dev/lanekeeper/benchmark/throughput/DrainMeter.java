@@ -68,6 +68,7 @@ public final class DrainMeter {
     long reserve = (long) (HEADROOM * expectedPerSecond * (length.toSeconds() + SPARE_SECONDS));
     group.topic().growTo(group.acknowledged() + reserve);
     lastId = group.table().highestId();
+    long applied = group.table().countAfter(0);
     long before = countsOffsets ? Math.max(position(), group.topic().cycleLength()) : lastId;
     if (isStarted) {
       group.setPaused(false);
@@ -76,6 +77,8 @@ public final class DrainMeter {
       isStarted = true;
     }
     group.await(() -> position() > before, POLL_INTERVAL);
+    // After a pause, pull mode first reads again what it had applied beyond its stored offsets.
+    group.await(() -> group.acknowledged() >= applied, POLL_INTERVAL);
     TimeUnit.NANOSECONDS.sleep((group.load() == Load.SLOW ? SLOW_RAMP_UP : RAMP_UP).toNanos());
   }
 
