@@ -550,6 +550,11 @@ public final class ProcessingFixture implements AutoCloseable {
     jdbi.setSqlLogger(logger);
   }
 
+  /** PostgreSQL does that since version 14, which saves a query (ops/adr/0002). */
+  public boolean reportsEndOfTransaction() {
+    return Integer.parseInt(query("show server_version_num").getFirst()) >= 140_000;
+  }
+
   public Database database() {
     return database;
   }

@@ -184,7 +184,7 @@ class BatchHandlerTest {
     assertThat(ofSmall)
         .isLessThanOrEqualTo(
             switch (fixture.database().product()) {
-              case POSTGRESQL -> 4;
+              case POSTGRESQL -> fixture.reportsEndOfTransaction() ? 4 : 5;
               case MARIADB -> 5;
               case H2 -> 7;
             });

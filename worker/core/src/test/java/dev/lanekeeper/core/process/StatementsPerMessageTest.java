@@ -119,14 +119,9 @@ class StatementsPerMessageTest {
     int checkStatements =
         switch (Dialect.of(product).transactionCheck()) {
           case SAVEPOINT -> 0;
-          case INBOX_ROW -> reportsEndOfTransaction() ? 0 : 1;
+          case INBOX_ROW -> fixture.reportsEndOfTransaction() ? 0 : 1;
           case TABLE_LOCK -> 2;
         };
     return all - HANDLER_STATEMENTS - checkStatements;
-  }
-
-  /** PostgreSQL does that since version 14 (ops/adr/0002). */
-  private boolean reportsEndOfTransaction() {
-    return Integer.parseInt(fixture.query("show server_version_num").get(0)) >= 140_000;
   }
 }
