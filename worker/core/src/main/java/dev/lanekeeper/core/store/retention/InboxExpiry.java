@@ -58,22 +58,32 @@ final class InboxExpiry {
   /** Replaces the rows at these addresses that meet a further condition, and counts them. */
   int replaceAt(List<String> addresses, String condition, Map<String, ?> parameters) {
     String where = dialect.whereInboxAddresses() + condition;
-    List<String> locked =
-        lockAndDigest(
-            bind(
-                    handle.createQuery(LOCK + " force index (primary)" + where + FOR_UPDATE),
-                    parameters)
-                .bindList("addresses", StatementSizes.padded(addresses)));
-    return locked.isEmpty()
-        ? 0
-        : bind(handle.createUpdate(dialect.deleteByPrimaryKey("inbox") + where), parameters)
-            .bindList("addresses", StatementSizes.padded(locked))
-            .execute();
+    String lock = LOCK + " force index (primary)" + where + FOR_UPDATE;
+    String delete = dialect.deleteByPrimaryKey("inbox") + where;
+    List<Row> rows = new ArrayList<>();
+    for (List<String> list : lists(addresses)) {
+      rows.addAll(lock(bind(handle.createQuery(lock), parameters).bindList("addresses", list)));
+    }
+    addDigests(rows);
+    int deleted = 0;
+    for (List<String> list : lists(rows.stream().map(Row::address).toList())) {
+      deleted +=
+          bind(handle.createUpdate(delete), parameters).bindList("addresses", list).execute();
+    }
+    return deleted;
+  }
+
+  /** Returns the addresses of each statement. */
+  private List<List<String>> lists(List<String> addresses) {
+    int size = dialect.scansForSeveralAddresses() ? 1 : ExpiredRows.ROWS_PER_STATEMENT;
+    return Chunks.split(addresses, size).stream().map(StatementSizes::padded).toList();
   }
 
   /** Replaces the row that a {@code where} clause selects by its key, if there is one. */
   void replace(String where, Map<String, ?> parameters) {
-    if (!lockAndDigest(bind(handle.createQuery(LOCK + where + FOR_UPDATE), parameters)).isEmpty()) {
+    List<Row> rows = lock(bind(handle.createQuery(LOCK + where + FOR_UPDATE), parameters));
+    addDigests(rows);
+    if (!rows.isEmpty()) {
       bind(handle.createUpdate("delete from inbox" + where), parameters).execute();
     }
   }
@@ -82,14 +92,15 @@ final class InboxExpiry {
     return statement.bindMap(parameters).bind("consumer_group", consumerGroup);
   }
 
-  /** Writes the digests of a query's rows, and returns their addresses, which the locks keep. */
-  private List<String> lockAndDigest(Query query) {
-    List<Row> rows =
-        query.define("address", dialect.inboxAddress()).map((row, _) -> read(row)).list();
+  /** Returns a query's rows. Their locks keep their addresses valid. */
+  private List<Row> lock(Query query) {
+    return query.define("address", dialect.inboxAddress()).map((row, _) -> read(row)).list();
+  }
+
+  private void addDigests(List<Row> rows) {
     if (!rows.isEmpty()) {
       new Digests().add(handle, DigestOwner.of(handle, consumerGroup).number(), digests(rows));
     }
-    return rows.stream().map(Row::address).toList();
   }
 
   private Row read(ResultSet row) throws SQLException {

@@ -54,6 +54,13 @@ public interface Dialect {
     return " where " + inboxAddress() + " in (<addresses>)";
   }
 
+  /**
+   * Returns whether {@link #whereInboxAddresses} reads the whole inbox for more than one address.
+   */
+  default boolean scansForSeveralAddresses() {
+    return false;
+  }
+
   /** Returns whether a statement can read its rows from arrays, with {@code unnest}. */
   default boolean bindsArrays() {
     return false;

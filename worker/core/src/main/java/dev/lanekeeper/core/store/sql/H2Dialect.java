@@ -62,6 +62,11 @@ final class H2Dialect implements Dialect {
   }
 
   @Override
+  public boolean scansForSeveralAddresses() {
+    return true;
+  }
+
+  @Override
   public String upsert(List<String> key, List<String> changed) {
     return "merge into %s known using (%3$s) given(%2$s) on "
         + key.stream().map(name -> "known." + name + " = given." + name).collect(joining(" and "))
