@@ -218,7 +218,9 @@ class ReleasedDatabasesIT {
   }
 
   static Stream<Arguments> pausedDatabases() {
-    return ReleasedDatabase.since("0.2.0", DatabaseProduct.values());
+    return Stream.concat(
+        ReleasedDatabase.allOn(DatabaseProduct.POSTGRESQL),
+        ReleasedDatabase.since("0.2.0", DatabaseProduct.H2, DatabaseProduct.MARIADB));
   }
 
   private List<String> rowCounts() {

@@ -71,6 +71,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * messages belong to one group. The stale statistics know neither expired nor unsent rows.
  */
 @Timeout(600)
+@Tag("long")
 class StatementCostIT {
   private static final int ROWS = 1000;
 
@@ -106,14 +107,12 @@ class StatementCostIT {
 
   private int round;
 
-  @Tag("long")
   @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   void costDoesNotGrowWithTheTables(DatabaseProduct product) throws Exception {
     assertConstantCost(TestDatabases.newUrl(product));
   }
 
-  @Tag("long")
   @Test
   void costDoesNotGrowOnMySql() throws Exception {
     try (MySqlServer server = MySqlServer.start("--cte-max-recursion-depth=100000")) {
@@ -122,7 +121,6 @@ class StatementCostIT {
   }
 
   /** PostgreSQL keeps the plan of a prepared statement until its table is analyzed. */
-  @Tag("long")
   @Test
   void batchesStayCheapWithPlansForEmptyTables() throws Exception {
     try (ExaminedRows examined =

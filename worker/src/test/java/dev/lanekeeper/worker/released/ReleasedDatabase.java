@@ -38,18 +38,24 @@ record ReleasedDatabase(String version) {
           "1.1.0", "1.2.0");
 
   /**
-   * Returns each version from the given one on, with each product. CI opens all versions on
-   * PostgreSQL. On other products it opens the last one, and the first, which passes through all
-   * later migrations.
+   * Returns each version from the given one on, with each product. CI gets only the last one, and
+   * the first, which passes through all later migrations.
    */
   static Stream<Arguments> since(String first, DatabaseProduct... products) {
-    List<String> all = VERSIONS.subList(VERSIONS.indexOf(first), VERSIONS.size());
     List<String> selected =
-        TestOptions.tier() == TestOptions.Tier.CI ? List.of(first, all.getLast()) : all;
-    return Stream.of(products)
-        .flatMap(product ->
-            (product == DatabaseProduct.POSTGRESQL ? all : selected)
-                .stream().map(version -> Arguments.of(new ReleasedDatabase(version), product)));
+        TestOptions.tier() == TestOptions.Tier.CI
+            ? List.of(first, VERSIONS.getLast())
+            : VERSIONS.subList(VERSIONS.indexOf(first), VERSIONS.size());
+    return Stream.of(products).flatMap(product -> on(product, selected));
+  }
+
+  /** Returns all versions after {@link #SCHEMA_8} with one product, in CI too. */
+  static Stream<Arguments> allOn(DatabaseProduct product) {
+    return on(product, VERSIONS);
+  }
+
+  private static Stream<Arguments> on(DatabaseProduct product, List<String> versions) {
+    return versions.stream().map(version -> Arguments.of(new ReleasedDatabase(version), product));
   }
 
   /** Returns the URL of a new copy, which no later version has opened yet. */

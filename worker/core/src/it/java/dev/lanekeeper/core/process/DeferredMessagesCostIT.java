@@ -9,9 +9,11 @@ import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabase;
 import dev.lanekeeper.testing.TestDatabases;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** On PostgreSQL, working off a group's deferred messages does not read all of them each time. */
+@Tag("long")
 class DeferredMessagesCostIT {
   private static final String COPY =
       """

@@ -18,11 +18,13 @@ import dev.lanekeeper.testing.TestDelivery;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** No statement for a held message reads the other messages of its group, or other groups. */
+@Tag("long")
 class HeldMessagesCostIT {
   private static final int BATCH = 32;
   private static final GroupKey GROUP = ProcessingFixture.key("A");

@@ -8,11 +8,13 @@ import dev.lanekeeper.core.store.group.GroupHistory;
 import dev.lanekeeper.testing.ExaminedRows;
 import dev.lanekeeper.testing.TestDatabases;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * An entry in a group's history reads no other group, at any size of a table without statistics.
  */
+@Tag("long")
 class HistoryCostIT {
   private static final int GROUPS = 400;
 

@@ -54,6 +54,7 @@ class FirstHandlerIT {
         .containsExactly("wallet");
   }
 
+  @Tag("long")
   @Test
   void guideWorksOnMySqlForAUserOfOneDatabase(TestBroker broker) throws Exception {
     String rootUrl = MySqlServer.shared().url("mysql", "");

@@ -30,6 +30,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -293,6 +294,7 @@ class OneFileHandlerIT {
   }
 
   /** The client's pools add a thread for each call, until they have one for each core. */
+  @Tag("long")
   @Test
   void threadsDoNotGrowWithTheCoresOfTheHost() throws Exception {
     assumeThat(Path.of("/proc/self/task")).exists();

@@ -17,6 +17,7 @@ import dev.lanekeeper.testing.TestBroker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Crashes processes before, during and after the external call for a held message. */
+@Tag("long")
 @ExtendWith(BrokerExtension.class)
 class HeldEffectsIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);

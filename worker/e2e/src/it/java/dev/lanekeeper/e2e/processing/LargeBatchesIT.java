@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.common.message.Message;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Two workers in pull mode drain a backlog of two topics with their default settings. Their large
  * batches meet duplicates, failures, deferring and a rebalance.
  */
+@Tag("long")
 @ExtendWith(BrokerExtension.class)
 class LargeBatchesIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -11,6 +11,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ class SimulationIT {
   }
 
   /** Many open calls can use up the deliveries of a message within seconds. */
+  @Tag("long")
   @Test
   void pushWorkersWithManyQueuesStayWithinTheirBudget() throws Exception {
     play(
