@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.cli;
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
@@ -14,12 +15,16 @@ import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.core.store.consumer.WorkerState;
 import dev.lanekeeper.core.store.group.FirstSequence;
+import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.Rewind;
 import dev.lanekeeper.testing.ClosedPort;
 import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestNameServers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -73,6 +78,23 @@ class PauseCommandsTest {
     }
   }
 
+  /** In a restored database, a worker counts as gone until it has reconnected. */
+  @Test
+  void rewindWaitsForAWorkerThatAppearsAfterThePlan() throws Exception {
+    run("pause", "--wait=1s");
+    var plan = new Rewind.Plan(List.of(), Optional.of("a warning"));
+
+    try (ClosedPort nameServer = new ClosedPort()) {
+      var nameServers = TestNameServers.at(nameServer.address());
+      var rewind = new Rewind(fixture.database().jdbi(), nameServers, "test", CONSUMER_GROUP);
+      Throwable refusal =
+          callUntilConfirmed(
+              () -> catchThrowable(() -> rewind.run(plan, new Operator("ada", "test"), false)));
+
+      assertThat(refusal).as("the next step").hasMessageContaining("--force");
+    }
+  }
+
   @Test
   void rewindRefusesAWorkerWithoutAPause() throws IOException {
     try (ClosedPort nameServer = new ClosedPort()) {
@@ -84,13 +106,18 @@ class PauseCommandsTest {
   }
 
   private CommandRun runUntilConfirmed(String... arguments) throws Exception {
-    FutureTask<CommandRun> command = new FutureTask<>(() -> run(arguments));
+    return callUntilConfirmed(() -> run(arguments));
+  }
+
+  private <T> T callUntilConfirmed(Callable<T> call) throws Exception {
+    FutureTask<T> command = new FutureTask<>(call);
     Thread thread = Thread.ofPlatform().start(command);
     await()
         .atMost(TIMEOUT)
         .until(() ->
-            Stream.of(thread.getStackTrace())
-                .anyMatch(frame -> frame.getMethodName().equals("awaitPauses")));
+            command.isDone()
+                || Stream.of(thread.getStackTrace())
+                    .anyMatch(frame -> frame.getMethodName().equals("awaitPauses")));
     assertThat(command).isNotDone();
     fixture
         .database()

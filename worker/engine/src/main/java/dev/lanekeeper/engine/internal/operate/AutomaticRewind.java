@@ -73,7 +73,8 @@ public final class AutomaticRewind implements Runnable {
       NotPossibleException.unless(
           rewind.isComplete(plan),
           "skipped messages are older than the inbox, so another consumer may have applied them");
-      rewind.run(plan, OPERATOR, false, handle -> LossWatch.endOwnPause(handle, consumerGroup));
+      new ConsumerOperations(jdbi).status(consumerGroup).requirePaused();
+      rewind.reset(plan, OPERATOR, false, handle -> LossWatch.endOwnPause(handle, consumerGroup));
       listener.rewound(plan.redeliveries());
     } catch (IOException | NotPossibleException failure) {
       listener.rewindFailed(failure);

@@ -7,6 +7,7 @@ import dev.lanekeeper.core.config.CoreSettings;
 import dev.lanekeeper.core.restore.Checkpoints;
 import dev.lanekeeper.core.restore.InboxStart;
 import dev.lanekeeper.core.restore.QueueStarts;
+import dev.lanekeeper.core.schedule.Deadline;
 import dev.lanekeeper.core.store.GroupKey;
 import dev.lanekeeper.core.store.consumer.CommitLosses;
 import dev.lanekeeper.core.store.consumer.ConsumerNames;
@@ -17,6 +18,7 @@ import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.core.store.retention.DigestOwner;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -41,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class Rewind {
+  private static final Duration PAUSE_TIMEOUT = Duration.ofSeconds(30);
 
   private final Jdbi jdbi;
   private final boolean pulls;
@@ -108,6 +111,18 @@ public final class Rewind {
     public long beforeInbox() {
       return steps.stream().mapToLong(Step::beforeInbox).sum();
     }
+  }
+
+  /**
+   * Waits until all live workers have confirmed the pause. Call this before planning, because the
+   * offsets move until then.
+   *
+   * @throws NotPossibleException if workers run without a pause, or one does not confirm it in time
+   */
+  public void awaitPause() throws InterruptedException {
+    new ConsumerOperations(jdbi)
+        .awaitPauses(List.of(consumerGroup), Deadline.after(PAUSE_TIMEOUT, System::nanoTime))
+        .forEach(ConsumerStatus::requirePaused);
   }
 
   /**
@@ -271,19 +286,23 @@ public final class Rewind {
    * loss of commits is marked as resolved.
    *
    * @param force whether the plan may go back further than the inbox remembers
-   * @throws NotPossibleException if a live worker has not confirmed a pause, or the plan goes back
+   * @throws NotPossibleException if a live worker does not confirm a pause, or the plan goes back
    *     further, and {@code force} is false
    * @throws IOException if a broker is unavailable or refuses the call; the reset can safely be
    *     repeated
    */
-  public void run(Plan plan, Operator operator, boolean force) throws IOException {
-    run(plan, operator, force, _ -> {});
+  public void run(Plan plan, Operator operator, boolean force)
+      throws IOException, InterruptedException {
+    awaitPause(); // A worker may have started or reconnected since the plan was made.
+    reset(plan, operator, force, _ -> {});
   }
 
-  /** Resets the offsets, and runs further statements in the transaction that records the reset. */
-  void run(Plan plan, Operator operator, boolean force, Consumer<Handle> finish)
+  /**
+   * Resets the offsets, and runs further statements in the transaction that records the reset. The
+   * caller must have checked the pause.
+   */
+  void reset(Plan plan, Operator operator, boolean force, Consumer<Handle> finish)
       throws IOException {
-    new ConsumerOperations(jdbi).status(consumerGroup).requirePaused();
     plan.retentionWarning()
         .ifPresent(warning ->
             NotPossibleException.unless(
