@@ -94,8 +94,12 @@ final class Crashes {
         fixWhenParked(first);
         stopWorkers();
         database.use(jdbi -> bed.awaitThat(() -> !hasLiveWorker(jdbi)));
+        // A larger batch would finish the group before the crash.
+        String limit =
+            "--messages-per-transaction=" + Math.min(2, bed.setup.messagesPerTransaction());
         yield new Programs(bed.folder, bed.servers.broker, bed.topics.of(first.group()), bed.name)
-            .dyingRedrive(database, once, first.group(), "--handler=model", workers.goodRelease());
+            .dyingRedrive(
+                database, once, first.group(), "--handler=model", workers.goodRelease(), limit);
       }
     };
   }
