@@ -3,11 +3,13 @@ package dev.lanekeeper.worker.cli;
 import static dev.lanekeeper.testing.Messages.sequenced;
 import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.core.config.OnExhausted;
+import dev.lanekeeper.core.schedule.Deadline;
 import dev.lanekeeper.core.store.consumer.ConsumerPause;
 import dev.lanekeeper.core.store.consumer.ConsumerPauses;
 import dev.lanekeeper.core.store.consumer.WorkerHealth;
@@ -87,11 +89,28 @@ class PauseCommandsTest {
     try (ClosedPort nameServer = new ClosedPort()) {
       var nameServers = TestNameServers.at(nameServer.address());
       var rewind = new Rewind(fixture.database().jdbi(), nameServers, "test", CONSUMER_GROUP);
+      var operator = new Operator("ada", "test");
+      Deadline deadline = Deadline.after(TIMEOUT, System::nanoTime);
       Throwable refusal =
           callUntilConfirmed(
-              () -> catchThrowable(() -> rewind.run(plan, new Operator("ada", "test"), false)));
+              () -> catchThrowable(() -> rewind.run(plan, operator, false, deadline)));
 
       assertThat(refusal).as("the next step").hasMessageContaining("--force");
+    }
+  }
+
+  @Test
+  void rewindRefusesAWorkerThatHasNotConfirmedByTheDeadline() throws IOException {
+    run("pause", "--wait=1s");
+    var plan = new Rewind.Plan(List.of(), Optional.empty());
+    Deadline passed = Deadline.after(Duration.ZERO, System::nanoTime);
+
+    try (ClosedPort nameServer = new ClosedPort()) {
+      var nameServers = TestNameServers.at(nameServer.address());
+      var rewind = new Rewind(fixture.database().jdbi(), nameServers, "test", CONSUMER_GROUP);
+
+      assertThatThrownBy(() -> rewind.run(plan, new Operator("ada", "test"), false, passed))
+          .hasMessageContaining("app-7 (process 17)");
     }
   }
 

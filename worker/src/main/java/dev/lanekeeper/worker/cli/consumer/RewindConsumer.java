@@ -4,6 +4,7 @@ import dev.lanekeeper.common.ErrorCategory;
 import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.core.schedule.Deadline;
 import dev.lanekeeper.core.store.consumer.TopicConsumer;
 import dev.lanekeeper.engine.internal.operate.Rewind;
 import dev.lanekeeper.program.ExitCode;
@@ -16,6 +17,7 @@ import dev.lanekeeper.worker.config.NameServerOptions;
 import dev.lanekeeper.worker.config.PointInTime;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -48,6 +50,8 @@ import picocli.CommandLine.Option;
       "  java -jar worker.jar rewind --to 14:30 --name-server ns:9876 --reason fire"
     })
 public final class RewindConsumer extends ConsumerGroupCommand {
+  private static final Duration PAUSE_TIMEOUT = Duration.ofSeconds(30);
+
   private static final String CONSEQUENCES =
       """
       A rewind repeats messages, but it cannot repair everything that a database has lost:
@@ -106,13 +110,14 @@ public final class RewindConsumer extends ConsumerGroupCommand {
 
   private ExitCode rewind(Database database, NameServers nameServers) throws InterruptedException {
     List<TopicConsumer> topics = topics(database.reading());
+    Deadline confirmation = Deadline.after(PAUSE_TIMEOUT, System::nanoTime);
     try {
       // Plan all topics first, so that none is changed if another cannot be read.
       List<Part> parts = new ArrayList<>();
       for (TopicConsumer topic : topics) {
         Rewind rewind = new Rewind(database.jdbi(), nameServers, topic.topic(), topic.name());
         if (!dryRun) {
-          rewind.awaitPause();
+          rewind.awaitPause(confirmation);
         }
         parts.add(
             new Part(
@@ -126,7 +131,7 @@ public final class RewindConsumer extends ConsumerGroupCommand {
       boolean lossRemains = false;
       if (!dryRun) {
         for (Part part : parts) {
-          part.rewind().run(part.plan(), operator.operatorWithReason(), force);
+          part.rewind().run(part.plan(), operator.operatorWithReason(), force, confirmation);
           lossRemains |= part.rewind().hasOpenLoss();
         }
       }

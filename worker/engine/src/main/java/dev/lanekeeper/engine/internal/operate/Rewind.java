@@ -18,7 +18,6 @@ import dev.lanekeeper.core.store.consumer.WorkerRow;
 import dev.lanekeeper.core.store.consumer.WorkerRows;
 import dev.lanekeeper.core.store.retention.DigestOwner;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -43,7 +42,6 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class Rewind {
-  private static final Duration PAUSE_TIMEOUT = Duration.ofSeconds(30);
 
   private final Jdbi jdbi;
   private final boolean pulls;
@@ -119,9 +117,9 @@ public final class Rewind {
    *
    * @throws NotPossibleException if workers run without a pause, or one does not confirm it in time
    */
-  public void awaitPause() throws InterruptedException {
+  public void awaitPause(Deadline deadline) throws InterruptedException {
     new ConsumerOperations(jdbi)
-        .awaitPauses(List.of(consumerGroup), Deadline.after(PAUSE_TIMEOUT, System::nanoTime))
+        .awaitPauses(List.of(consumerGroup), deadline)
         .forEach(ConsumerStatus::requirePaused);
   }
 
@@ -286,14 +284,15 @@ public final class Rewind {
    * loss of commits is marked as resolved.
    *
    * @param force whether the plan may go back further than the inbox remembers
+   * @param confirmation how long live workers may still take to confirm the pause
    * @throws NotPossibleException if a live worker does not confirm a pause, or the plan goes back
    *     further, and {@code force} is false
    * @throws IOException if a broker is unavailable or refuses the call; the reset can safely be
    *     repeated
    */
-  public void run(Plan plan, Operator operator, boolean force)
+  public void run(Plan plan, Operator operator, boolean force, Deadline confirmation)
       throws IOException, InterruptedException {
-    awaitPause(); // A worker may have started or reconnected since the plan was made.
+    awaitPause(confirmation); // A worker may have started or reconnected since the plan was made.
     reset(plan, operator, force, _ -> {});
   }
 
