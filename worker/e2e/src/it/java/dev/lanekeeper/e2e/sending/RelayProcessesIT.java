@@ -28,6 +28,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RelayProcessesIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int WRITERS = 4;
+  private static final String CURRENT_EPOCH = "select coalesce(max(epoch), 0) from outbox_relay";
 
   @TempDir Path folder = Path.of("");
   private final List<JavaProcess> relays = new ArrayList<>();
@@ -59,7 +61,7 @@ class RelayProcessesIT {
     try (RunningProgram worker = programs.worker(database);
         Database applicationDatabase = Database.open(TestDatabases.settings(database.url()))) {
       JavaProcess active = relay(programs, database);
-      awaitLine(active, "relaying topic relay, epoch 1");
+      awaitClaim(active, database);
       JavaProcess waiting = relay(programs, database);
       awaitLine(waiting, "another relay of topic relay is active; waiting");
       List<Future<?>> writers = new ArrayList<>();
@@ -71,21 +73,21 @@ class RelayProcessesIT {
       permits.release(ledger.size() / 4);
       awaitSent(database, 20, active);
       active.kill();
-      awaitLine(waiting, "relaying topic relay, epoch 2");
+      awaitClaim(waiting, database);
       JavaProcess zombie = waiting;
       JavaProcess successor = relay(programs, database);
       awaitLine(successor, "another relay of topic relay is active; waiting");
       permits.release(ledger.size() / 4);
       awaitSent(database, 245, zombie);
       zombie.suspend();
-      awaitLine(successor, "relaying topic relay, epoch 3");
+      awaitClaim(successor, database);
       permits.release(ledger.size() / 4);
       awaitSent(database, 470, successor);
       zombie.resume();
       awaitLine(zombie, "another relay of topic relay has taken over");
       successor.kill();
       permits.release(ledger.size());
-      awaitLine(zombie, "relaying topic relay, epoch 4");
+      awaitClaim(zombie, database);
       for (Future<?> writer : writers) {
         writer.get();
       }
@@ -211,13 +213,21 @@ class RelayProcessesIT {
     return relay;
   }
 
+  /** Reads the epoch, because relays on a busy machine also lose their short claims by chance. */
+  private static void awaitClaim(JavaProcess relay, LedgerDatabase database) {
+    awaitLine(
+        relay, () -> "relaying topic relay, epoch " + database.query(CURRENT_EPOCH).getFirst());
+  }
+
   private static void awaitLine(JavaProcess process, String line) {
+    awaitLine(process, () -> line);
+  }
+
+  private static void awaitLine(JavaProcess process, Supplier<String> line) {
     await()
         .atMost(TIMEOUT)
-        .until(() -> {
-          assertThat(process.isAlive()).as(process::stderr).isTrue();
-          return process.stderr().contains(line);
-        });
+        .failFast(() -> assertThat(process.isAlive()).as(process::stderr).isTrue())
+        .untilAsserted(() -> assertThat(process.stderr()).contains(line.get()));
   }
 
   private static void awaitSent(LedgerDatabase database, int rows, JavaProcess relay) {
