@@ -110,7 +110,7 @@ class BenchmarkIT {
   }
 
   @Test
-  void soakAppliesEachMessageOnceAndReportsItsFigures() throws Exception {
+  void soakKeepsTheGuaranteesAndReportsItsFigures() throws Exception {
     assertThat(runBriefly("--retention", "--minutes=1"))
         .contains("rows of all tables |", "worker 2, open files |", "worker 2, connections |")
         .contains("samples called late | 0 | 0 | 0 | 0 | 0 | 0 |");

@@ -196,7 +196,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
       names = "--retention",
       description =
           "Soaks two workers: whether tables, heap, threads, open files and connections stop growing, and nothing is called late. Takes"
-              + " --databases, --minutes, --rate, and another --mode than simple in --worker-options. Use an idle machine: all retentions are 30 s, and a stall of that length looks like lost commits.")
+              + " --databases, --minutes, --rate, and another --mode than simple in --worker-options. Use an idle machine: all retentions are 30 s, so a stall of that length looks like lost commits, and a duplicate that waits that long is applied again.")
   private boolean retention;
 
   @Option(names = "--minutes", defaultValue = "60", description = "The duration of --retention.")

@@ -65,6 +65,7 @@ record RetentionSeries(
     if (!violations.isEmpty()) {
       throw new IllegalStateException(prefix + String.join("; ", violations));
     }
+    goals.atMost(0, (double) soak.repeatsAfterRetention(), prefix + "repeats after the retention");
     table.row(row(prefix + "messages/s", periods, period -> format("%,d", period.perSecond)));
     table.row(row(prefix + "samples called late", periods, period -> format("%d", period.late)));
     goals.atMost(

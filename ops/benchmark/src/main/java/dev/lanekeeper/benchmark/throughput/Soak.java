@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -26,7 +25,7 @@ public final class Soak implements AutoCloseable {
   private static final int WORKERS = 2;
   private static final int MAX_BACKLOG = 50_000;
   private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(5);
-  private static final String RETENTION = "30s";
+  private static final Duration RETENTION = Duration.ofSeconds(30);
 
   /** Leaves out the outbox, because {@code worker.jar} cannot shorten its retention. */
   private static final String TABLES =
@@ -35,22 +34,12 @@ public final class Soak implements AutoCloseable {
        where table_schema in ('public', ?) and table_name not like 'outbox%'
       """;
 
-  private static final String REPEATS =
-      "select min(applied_at), max(applied_at) from done group by number having count(*) > 1";
-  private static final String REORDERED =
-      """
-      select count(*)
-        from (select number, lag(number) over (partition by message_group order by id) as previous
-                from (select message_group, number, min(id) as id
-                        from done group by message_group, number) first_copies) applied
-       where number < previous
-      """;
-
   private final List<JavaProcess> workers = new ArrayList<>();
   private final DatabaseServer server;
   private final String name;
   private final Backlog backlog;
   private final Handle database;
+  private final SoakTable done;
   private final ConsumerOperations operations;
   private final List<String> tables;
   private long sent;
@@ -66,23 +55,23 @@ public final class Soak implements AutoCloseable {
     String url = environment.createDatabase(product, name);
     this.database = Jdbi.open(url);
     this.tables = database.select(TABLES, name).mapTo(String.class).list();
-    database.execute(InsertHandlers.CREATE_TABLE);
-    database.execute("alter table done add column applied_at timestamp default current_timestamp");
+    this.done = new SoakTable(database, RETENTION);
     this.operations = new ConsumerOperations(Jdbi.create(url));
     List<String> arguments = JavaProcess.consumerOptions(settings.heap());
     arguments.add(
         "-D" + SoakHandler.EVENTS_PROPERTY + "=" + environment.createTopic(settings.queues()));
     arguments.addAll(settings.workerArguments(environment, name, name, url));
+    String retention = RETENTION.toSeconds() + "s";
     Collections.addAll(
         arguments,
         "--http-port=0",
         "--concurrency=" + settings.concurrency(),
         "--handler=" + SoakHandler.NAME,
         "--redrive-after=20s,20s,20s",
-        "--redelivery-horizon=" + RETENTION,
-        "--inbox-retention=" + RETENTION,
-        "--id-retention=" + RETENTION,
-        "--group-retention=" + RETENTION);
+        "--redelivery-horizon=" + retention,
+        "--inbox-retention=" + retention,
+        "--id-retention=" + retention,
+        "--group-retention=" + retention);
     for (int number = 0; number < WORKERS; number++) {
       Path log = environment.file(name + "-" + number + ".log");
       workers.add(
@@ -128,38 +117,17 @@ public final class Soak implements AutoCloseable {
 
   /** Waits for the remaining messages, and describes what is wrong in the handler's table. */
   public List<String> violations() throws InterruptedException {
-    String applied = "select count(distinct number) from done";
     long expected = sent - Backlog.MESSAGES_PER_ORDER; // The first group stays parked.
     long start = System.nanoTime();
-    while (query(applied) < expected && System.nanoTime() - start < DRAIN_TIMEOUT.toNanos()) {
+    while (done.applied() < expected && System.nanoTime() - start < DRAIN_TIMEOUT.toNanos()) {
       TimeUnit.SECONDS.sleep(1);
     }
-    long missing = expected - query(applied);
-    long reordered = query(REORDERED);
-    List<Long> repeatedAfter =
-        database
-            .select(REPEATS)
-            .map((row, _) ->
-                Duration.between(row.getTimestamp(1).toInstant(), row.getTimestamp(2).toInstant())
-                    .toSeconds())
-            .list();
-    List<String> violations = new ArrayList<>();
-    if (missing != 0) {
-      violations.add(missing + " missing");
-    }
-    if (reordered > 0) {
-      violations.add(reordered + " reordered");
-    }
-    if (!repeatedAfter.isEmpty()) {
-      violations.add(
-          String.format(
-              Locale.ROOT,
-              "%d repeated, the soonest after %ds with a retention of %s",
-              repeatedAfter.size(),
-              Collections.min(repeatedAfter),
-              RETENTION));
-    }
-    return violations;
+    return done.violations(expected);
+  }
+
+  /** Counts how often a message was applied again after its id may have been forgotten. */
+  public long repeatsAfterRetention() {
+    return done.repeatsAfterRetention();
   }
 
   private long query(String sql) {
