@@ -7,8 +7,8 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * The table of the {@link SoakHandler}. A repeat is a violation only within the retention of ids. A
- * later one is what the manual promises, and occurs if the workers are so far behind that one of
- * the {@link Backlog}'s duplicates waits that long in the broker. Not thread-safe.
+ * later one is allowed by the manual, and occurs if the workers are so far behind that one of the
+ * {@link Backlog}'s duplicates waits that long in the broker. Not thread-safe.
  */
 final class SoakTable {
   private static final String REPEATS =

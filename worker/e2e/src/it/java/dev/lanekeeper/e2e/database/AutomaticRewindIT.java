@@ -84,7 +84,7 @@ class AutomaticRewindIT {
 
   /** In a restored database, a worker counts as gone until it has reconnected. */
   @Test
-  void refusesIfSuchAWorkerAppearsWhileItPlans() {
+  void refusesIfAnUnconfirmedWorkerAppearsWhileItPlans() {
     database.use(jdbi -> {
       jdbi.setSqlLogger(new WorkerAppearingDuringThePlan());
       rewind(jdbi);
